@@ -2,7 +2,6 @@
   <configuration>
     <policies>
       <policy id="site.drl" text="// active"/>
-      <shadow name="site.drl" text="// in shadow mode"/>
     </policies>
     <integrations>
       <integration id="alerts" kind="mqtt" receives="true">

@@ -23,22 +23,11 @@ public record PolicySource(String file, String text) {
 
   /** Returns a short digest of the text, in hexadecimal. */
   public String digest() {
-    return digest(List.of(this));
-  }
-
-  /** Returns a short digest of the texts of several policies, or an empty string for none. */
-  public static String digest(List<PolicySource> sources) {
-    if (sources.isEmpty()) {
-      return "";
-    }
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (PolicySource source : sources) {
-        byte[] text = source.text().getBytes(StandardCharsets.UTF_8);
-        digest.update((text.length + "\n").getBytes(StandardCharsets.UTF_8));
-        digest.update(text);
-      }
-      return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      digest.update((bytes.length + "\n").getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest.digest(bytes), 0, DIGEST_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available", e);
     }

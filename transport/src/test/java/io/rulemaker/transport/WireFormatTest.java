@@ -212,13 +212,6 @@ class WireFormatTest {
 
   private static final Reply.Findings FINDINGS =
       new Reply.Findings(
-          new Reply.Shadow(
-              "ab12",
-              12,
-              3,
-              1,
-              0,
-              List.of(new Reply.ShadowDifference(13, 7, List.of("+ Start web")))),
           new ResilienceSummary(
               "0.7",
               "1f",

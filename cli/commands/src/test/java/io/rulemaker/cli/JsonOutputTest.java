@@ -94,8 +94,8 @@ class JsonOutputTest {
     Files.writeString(directory.resolve("patch.xml"), "<diff format='2'/>");
     json("configure node n4");
     json("integration add hook webhook url=https://localhost/");
-    json("policy load --shadow DIR/a.drl");
-    assertEquals("a.drl", json("policy list").at("/shadow/policies/0").asText());
+    json("policy load DIR/a.drl");
+    assertEquals("a.drl", json("policy list").at("/0/name").asText());
     assertTrue(json("agent classes").at("/1/providers").isArray());
 
     PrintWriter nowhere = new PrintWriter(new StringWriter());

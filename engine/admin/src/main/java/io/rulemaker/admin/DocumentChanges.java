@@ -63,7 +63,7 @@ public final class DocumentChanges {
   /**
    * Makes the configuration and the active policies match the files in one change, and reports the
    * plan first. Keeps the entries that the cluster maintains, and the parts that files cannot
-   * declare: shadow policies, integrations and the console section.
+   * declare: integrations and the console section.
    */
   public static Change sync(ConfigurationFiles files) {
     return fromSources(

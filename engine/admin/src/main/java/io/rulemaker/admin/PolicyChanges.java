@@ -26,20 +26,9 @@ import java.util.stream.Collectors;
 public final class PolicyChanges {
   private PolicyChanges() {}
 
-  /**
-   * Loads policies, replacing those with the same file name.
-   *
-   * @param shadow whether the policies are only evaluated, without affecting decisions
-   */
-  public static Change load(List<PolicySource> policies, boolean shadow) {
+  /** Loads policies, replacing those with the same file name. */
+  public static Change load(List<PolicySource> policies) {
     requireValidNames(policies);
-    if (shadow) {
-      return Change.edit(
-          (edit, state) -> {
-            policies.forEach(policy -> ConfiguredPolicies.putShadow(edit.result(), policy));
-            return "Loaded " + names(policies) + " in shadow mode";
-          });
-    }
     return context -> activate(context, policies);
   }
 
@@ -116,43 +105,16 @@ public final class PolicyChanges {
     }
   }
 
-  /** Activates the named shadow policies, or all of them if the list is empty. */
-  public static Change promote(List<String> names) {
-    return Change.edit(
-        (edit, state) -> {
-          List<PolicySource> promoted = select(ConfiguredPolicies.shadows(state.cib()), names);
-          if (promoted.isEmpty()) {
-            throw NOT_FOUND.exception(
-                "No policy is in shadow mode. Load one with 'rulemaker policy load"
-                    + " --shadow FILE'.");
-          }
-          for (PolicySource policy : promoted) {
-            ConfiguredPolicies.removeShadow(edit.result(), policy.file());
-            ConfiguredPolicies.put(edit.result(), policy);
-          }
-          return "Activated " + names(promoted);
-        });
-  }
-
-  /**
-   * Removes policies. If a policy has both an active and a shadow version, removes only the shadow
-   * version.
-   */
+  /** Removes policies. Skips client-side validation, so that a failing policy cannot block it. */
   public static Change remove(List<String> names) {
     return context ->
         context.editUnvalidated(
             (edit, state) -> {
-              List<String> removed = new ArrayList<>();
               for (String name : names) {
-                if (ConfiguredPolicies.removeShadow(edit.result(), name)) {
-                  removed.add(name + " from shadow mode");
-                } else {
-                  find(ConfiguredPolicies.of(state.cib()), name);
-                  ConfiguredPolicies.remove(edit.result(), name);
-                  removed.add(name);
-                }
+                find(ConfiguredPolicies.of(state.cib()), name);
+                ConfiguredPolicies.remove(edit.result(), name);
               }
-              return "Removed " + String.join(", ", removed);
+              return "Removed " + String.join(", ", names);
             });
   }
 

@@ -8,7 +8,6 @@ import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.admin.status.ShadowReport;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyException;
@@ -89,11 +88,6 @@ public final class PolicyQueries {
     return PolicyChanges.select(ConfiguredPolicies.of(connection.state().cib()), names);
   }
 
-  /** Returns what the policies in shadow mode would have done. */
-  public ShadowReport shadow() {
-    return ShadowReport.of(connection.state());
-  }
-
   /** Returns the policy changes, newest first. */
   public List<PolicyRevision> history() {
     caller.requireOperator();
@@ -134,7 +128,7 @@ public final class PolicyQueries {
     public PolicyComparison run() {
       return PolicyComparison.of(
           EffectivePolicies.of(state.policies()),
-          EffectivePolicies.of(ConfiguredPolicies.promoted(state.policies(), candidates)),
+          EffectivePolicies.of(ConfiguredPolicies.merged(state.policies(), candidates)),
           savedInputs,
           state.cib());
     }

@@ -48,7 +48,7 @@ class AdminTest {
         FencingChanges.fence("n2", "off"),
         FencingChanges.confirmDown("n3"),
         ConfigurationChanges.confirm(),
-        PolicyChanges.load(List.of(new PolicySource("site.drl", POLICY)), true),
+        PolicyChanges.load(List.of(new PolicySource("site.drl", POLICY))),
         DocumentChanges.erase(),
         MemberChanges.add(List.of(new Command.MemberAddress("n4", List.of()))),
         MemberChanges.remove("n2", false));

@@ -223,7 +223,7 @@ public final class FakeCluster implements LiveConnection {
   public void playLosses(RuntimeFacts runtimeFacts) throws CibException {
     FailureReport report =
         new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), runtimeFacts);
-    findings = new Reply.Findings(findings.shadow(), report.summary());
+    findings = new Reply.Findings(report.summary());
   }
 
   @Override

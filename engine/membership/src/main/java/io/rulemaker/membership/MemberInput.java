@@ -83,17 +83,6 @@ public sealed interface MemberInput {
   /** The response to {@link MemberOutput.CheckPolicies}; the problem is null if there is none. */
   record PoliciesChecked(long requestId, String problem) implements MemberInput {}
 
-  /**
-   * Policies in shadow mode were evaluated on the CIB of a {@link MemberOutput.SaveInput}.
-   *
-   * @param policies the content-derived name of the policy set
-   * @param decision the decision number
-   * @param difference how the result would have differed, in the format of {@link
-   *     Reply.ShadowDifference}; null if no decision was made
-   */
-  record ShadowDecided(String policies, long decision, List<String> difference)
-      implements MemberInput {}
-
   /** The predicted impact of each failure, computed from a {@link MemberOutput.SaveInput}. */
   record SurvivalFound(AnalysisResult survival) implements MemberInput {}
 

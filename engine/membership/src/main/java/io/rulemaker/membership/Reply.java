@@ -7,7 +7,6 @@ import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.rules.PolicySource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -172,11 +171,10 @@ public sealed interface Reply extends Message {
   /**
    * The results of the analyses that the leader runs in the background.
    *
-   * @param shadow what policies in shadow mode would have done; null if unknown
    * @param survival the predicted impact of each failure; null if unknown
    */
-  record Findings(Shadow shadow, AnalysisResult survival) {
-    public static final Findings NONE = new Findings(null, null);
+  record Findings(AnalysisResult survival) {
+    public static final Findings NONE = new Findings(null);
   }
 
   /**
@@ -294,66 +292,6 @@ public sealed interface Reply extends Message {
               .filter(ms -> ms > 0)
               .average()
               .orElse(0);
-    }
-  }
-
-  /**
-   * Statistics on what policies in shadow mode would have done.
-   *
-   * @param policies the content-derived name of the policy set
-   * @param sinceMs the time of its first decision, in ms since the Unix epoch
-   * @param decisions the number of decisions it made alongside the active policies
-   * @param different the number of decisions that differed from those of the active policies
-   * @param missed the number of decisions skipped because the shadow evaluation could not keep up
-   * @param last the most recent differences, oldest first
-   */
-  record Shadow(
-      String policies,
-      long sinceMs,
-      int decisions,
-      int different,
-      int missed,
-      List<ShadowDifference> last) {
-    private static final int MAX_DIFFERENCES = 20;
-
-    public Shadow {
-      Require.present(policies, "policies");
-      last = Require.all(last, "last");
-    }
-
-    /** Returns the statistics updated with one shadow decision. {@code before} may be null. */
-    public static Shadow after(Shadow before, MemberInput.ShadowDecided update, long nowMs) {
-      Shadow known =
-          before != null && before.policies.equals(update.policies())
-              ? before
-              : new Shadow(update.policies(), nowMs, 0, 0, 0, List.of());
-      boolean skipped = update.difference() == null;
-      boolean differs = !skipped && !update.difference().isEmpty();
-      List<ShadowDifference> last = new ArrayList<>(known.last);
-      if (differs) {
-        last.add(new ShadowDifference(nowMs, update.decision(), update.difference()));
-      }
-      return new Shadow(
-          known.policies,
-          known.sinceMs,
-          known.decisions + (skipped ? 0 : 1),
-          known.different + (differs ? 1 : 0),
-          known.missed + (skipped ? 1 : 0),
-          last.subList(Math.max(0, last.size() - MAX_DIFFERENCES), last.size()));
-    }
-  }
-
-  /**
-   * A decision that would have been different under the shadow policies.
-   *
-   * @param atMs when the difference was found, in ms since the Unix epoch
-   * @param decision the decision number
-   * @param lines a diff of the effects, with {@code "- "} for the active policies and {@code "+ "}
-   *     for the shadow policies, or the reason why the shadow policies would have been disabled
-   */
-  record ShadowDifference(long atMs, long decision, List<String> lines) {
-    public ShadowDifference {
-      lines = Require.all(lines, "lines");
     }
   }
 }

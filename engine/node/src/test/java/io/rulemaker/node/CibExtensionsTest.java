@@ -38,8 +38,6 @@ class CibExtensionsTest {
     UnconfirmedChange.of(stored).orElseThrow().writeTo(cib);
     PolicyRecord.of(stored).writeTo(cib);
     ConfiguredPolicies.of(stored).forEach(it -> ConfiguredPolicies.put(configuration, it));
-    ConfiguredPolicies.shadows(stored)
-        .forEach(it -> ConfiguredPolicies.putShadow(configuration, it));
     Integration.of(stored).forEach(it -> it.putInto(configuration));
     ConsoleSettings.of(stored.child("configuration")).writeTo(configuration);
     RecordedEvent.in(stored).forEach(it -> events.add(it.toElement()));

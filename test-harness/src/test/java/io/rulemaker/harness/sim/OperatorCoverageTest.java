@@ -48,7 +48,6 @@ class OperatorCoverageTest {
           entry(
               "MemberChanges.recover", "It polls in real time. BackupRestoreDrill sends Recover."),
           entry("PolicyChanges.load", COMPILES_POLICIES),
-          entry("PolicyChanges.promote", COMPILES_POLICIES),
           entry("PolicyChanges.remove", COMPILES_POLICIES),
           entry("PolicyChanges.rollback", COMPILES_POLICIES));
 

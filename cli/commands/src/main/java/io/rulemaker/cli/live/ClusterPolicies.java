@@ -7,7 +7,6 @@ import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.common.TextDifference;
-import io.rulemaker.admin.status.ShadowReport;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySource;
@@ -32,19 +31,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       description = {
         "Load policy files and activate them on all nodes at once. Replaces any policies with the"
             + " same file name.",
-        "With --dry-run, show what the cluster would do with these policies.",
-        "With --shadow, the policies are evaluated alongside the active ones but have no effect"
-            + " until 'policy promote'. 'policy shadow' shows what they would have done."
+        "With --dry-run, show the diff and what the cluster would do with these policies."
       })
-  static void load(
-      @Mixin ChangeSession session,
-      @Option(
-              names = "--shadow",
-              description =
-                  "Load in shadow mode: evaluate the policies but do not act on their results.")
-          boolean shadow,
-      @Mixin PolicyFiles files) {
-    session.apply(PolicyChanges.load(files.read(), shadow));
+  static void load(@Mixin ChangeSession session, @Mixin PolicyFiles files) {
+    session.apply(PolicyChanges.load(files.read()));
   }
 
   @Command(
@@ -77,9 +67,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();
-    ShadowReport shadow = queries.shadow();
     session.output.show(
-        new Listing(policies, shadow),
+        policies,
         () -> {
           if (policies.isEmpty()) {
             session.line("No custom policies.");
@@ -94,13 +83,9 @@ public final class ClusterPolicies extends ClusterChangeCommand {
             }
             summary.changes().forEach(change -> session.line("  " + change));
           }
-          shadow.summary().ifPresent(text -> session.line("In shadow mode: " + text));
         },
         () -> ConfiguredPolicies.section(queries.sources(List.of())));
   }
-
-  /** The result of {@code policy list}. */
-  record Listing(List<PolicyQueries.PolicySummary> policies, ShadowReport shadow) {}
 
   @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(
@@ -140,38 +125,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
     return diffs.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  @Command(
-      name = "shadow",
-      description = {
-        "Show which decisions the policies loaded with --shadow would have changed.",
-        "Lines marked - come from the active policies; lines marked + come from the shadow"
-            + " policies."
-      })
-  static void shadow(@Mixin LiveSession session) {
-    ShadowReport report = session.admin().policies().shadow();
-    session.output.show(report, report.lines());
-  }
-
-  @Command(
-      name = "promote",
-      description = "Activate policies that were loaded with --shadow (default: all).")
-  static void promote(
-      @Mixin ChangeSession session,
-      @Parameters(
-              arity = "0..*",
-              paramLabel = "NAME",
-              description = "File names of the policies, as shown by 'policy list'.")
-          List<String> names) {
-    session.apply(PolicyChanges.promote(Arguments.orEmpty(names)));
-  }
-
-  @Command(
-      name = "remove",
-      description = {
-        "Remove policies from all nodes at once.",
-        "If a policy also exists in shadow mode, only the shadow version is removed and the active"
-            + " one remains."
-      })
+  @Command(name = "remove", description = "Remove policies from all nodes at once.")
   static void remove(
       @Mixin ChangeSession session,
       @Parameters(

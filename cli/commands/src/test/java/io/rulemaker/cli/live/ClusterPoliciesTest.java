@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Command;
-import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.model.Cluster;
@@ -192,46 +191,6 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
     ok("policy", "rollback");
     assertEquals("full.drl: 1 rule\nother.drl: 1 rule\n", ok("policy", "list"));
-  }
-
-  @Test
-  void shadowPolicyHasNoEffectUntilPromoted() {
-    ok("policy", "load", "--shadow", file.toString());
-    assertEquals(
-        "No custom policies.\nIn shadow mode: full.drl: no decisions yet\n", ok("policy", "list"));
-    assertEquals("", ok("policy", "show"));
-    List<PolicySource> shadows = List.of(new PolicySource("full.drl", NEVER_ON_N1));
-    cluster.findings =
-        new Reply.Findings(
-            new Reply.Shadow(
-                PolicySource.digest(shadows),
-                0,
-                12,
-                1,
-                2,
-                List.of(
-                    new Reply.ShadowDifference(
-                        60_000, 7, List.of("- Start new ( n1 )", "+ Start new ( n2 )")))),
-            null);
-    String sum =
-        "full.drl: 1 of 12 decisions since 1970-01-01T00:00:00Z would have been different; 2"
-            + " skipped under load\n";
-    assertEquals(
-        sum + "1970-01-01T00:01:00Z, decision 7:\n  - Start new ( n1 )\n  + Start new ( n2 )\n",
-        ok("policy", "shadow"));
-    assertTrue(ok("status").contains("Policies in shadow mode: " + sum), output);
-    assertEquals("Activated full.drl\n", ok("policy", "promote"));
-    assertEquals(NEVER_ON_N1, ok("policy", "show"));
-    assertEquals("No policy is in shadow mode.\n", ok("policy", "shadow"));
-    assertTrue(refused(105, "policy", "promote").contains("load --shadow"), errors);
-  }
-
-  @Test
-  void removingShadowPolicyKeepsActivePolicy() {
-    ok("policy", "load", file.toString());
-    ok("policy", "load", "--shadow", file.toString());
-    assertEquals("Removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
-    assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
   }
 
   @Test

@@ -38,7 +38,7 @@ class SavedInputTest {
                 expected="member"/></status>
             </cib>
             """);
-    try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
+    try (InputSeries inputSeries = new InputSeries(directory)) {
       inputSeries.save(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
     }
     String file = directory.resolve("pe-error-0.bz2").toString();

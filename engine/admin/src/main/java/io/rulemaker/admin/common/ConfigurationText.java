@@ -20,8 +20,10 @@ public final class ConfigurationText {
   public static String of(Element configuration) {
     Element cib = asCib(configuration);
     StringBuilder text = new StringBuilder(new CrmshPrinter(configuration).all());
-    append(text, "policy ", ConfiguredPolicies.of(cib));
-    append(text, "shadow policy ", ConfiguredPolicies.shadows(cib));
+    for (PolicySource policy : ConfiguredPolicies.of(cib)) {
+      text.append("policy ").append(policy.file()).append('\n');
+      policy.text().lines().forEach(line -> text.append(line).append('\n'));
+    }
     for (Integration integration : Integration.of(cib)) {
       text.append("integration " + integration.id() + " " + integration.kind().text());
       new TreeMap<>(integration.parameters())
@@ -46,13 +48,6 @@ public final class ConfigurationText {
   public static boolean isEquivalent(Element left, Element right) {
     return of(left).equals(of(right))
         && Integration.of(asCib(left)).equals(Integration.of(asCib(right)));
-  }
-
-  private static void append(StringBuilder text, String kind, List<PolicySource> policies) {
-    for (PolicySource policy : policies) {
-      text.append(kind).append(policy.file()).append('\n');
-      policy.text().lines().forEach(line -> text.append(line).append('\n'));
-    }
   }
 
   private static void appendConsole(StringBuilder text, ConsoleSettings console) {

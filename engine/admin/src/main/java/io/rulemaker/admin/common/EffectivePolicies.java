@@ -35,7 +35,7 @@ public final class EffectivePolicies {
     }
     List<PolicySource> local = new ArrayList<>(state.policies());
     local.removeAll(before);
-    return of(ConfiguredPolicies.promoted(local, PolicyRecord.of(state.cib()).enabled(configured)));
+    return of(ConfiguredPolicies.merged(local, PolicyRecord.of(state.cib()).enabled(configured)));
   }
 
   /** Combines the built-in policies with the given custom policies. */

@@ -239,7 +239,6 @@ public record StatusText(
     for (Map.Entry<String, String> node : policies.unusableBy().entrySet()) {
       out.item("Policies REJECTED by " + node.getKey(), node.getValue());
     }
-    ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
   }
 
   private void connections(OutlineWriter out) {

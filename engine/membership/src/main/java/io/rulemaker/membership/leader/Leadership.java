@@ -126,9 +126,6 @@ public record Leadership(
     } else if (input instanceof MemberInput.ClockStepped) {
       // Date rules may evaluate differently after the clock change.
       loop.submit(new Event.ClockStepped());
-    } else if (input instanceof MemberInput.ShadowDecided result) {
-      context.publisher().shadow(result, member().self().wallMs());
-      loop.publish();
     } else if (input instanceof MemberInput.SurvivalFound result) {
       context.publisher().survival(result.survival());
       loop.publish();

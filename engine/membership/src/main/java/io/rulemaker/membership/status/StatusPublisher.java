@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.EventChanges;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -88,20 +87,9 @@ public final class StatusPublisher {
     fencings = newest;
   }
 
-  /** Records a decision made by policies in shadow mode. */
-  public void shadow(MemberInput.ShadowDecided update, long nowMs) {
-    Reply.Findings known = known();
-    findings =
-        new Reply.Findings(Reply.Shadow.after(known.shadow(), update, nowMs), known.survival());
-  }
-
   /** Records the predicted impact of each failure. */
   public void survival(AnalysisResult update) {
-    findings = new Reply.Findings(known().shadow(), update);
-  }
-
-  private Reply.Findings known() {
-    return findings == null ? replica.findings() : findings;
+    findings = new Reply.Findings(update);
   }
 
   /**

@@ -61,11 +61,10 @@ public final class Decisions implements AutoCloseable {
     this.background =
         new Worker(WorkerKind.BACKGROUND, WorkerLimits.withTimeout(BACKGROUND_TIMEOUT_MS), timers);
     this.reasons = new Reasons(requests, this::userPolicies);
-    ShadowRunner shadow = new ShadowRunner(background, this::userPolicies, loop::offer);
     this.survival =
         new SurvivalRunner(
             background::submit, timers, timings, loop, this::userPolicies, loop::offer);
-    this.inputs = new InputSeries(config.data().resolve("pengine"), shadow::onSaved);
+    this.inputs = new InputSeries(config.data().resolve("pengine"));
   }
 
   /**

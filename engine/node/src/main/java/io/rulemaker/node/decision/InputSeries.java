@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
@@ -37,7 +36,6 @@ public final class InputSeries implements AutoCloseable {
   private static final int MAX_QUEUE_SIZE = 20;
 
   private final Path directory;
-  private final BiConsumer<MemberOutput.SaveInput, Path> onSaved;
   private final Map<String, Long> next = new HashMap<>();
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
@@ -52,13 +50,9 @@ public final class InputSeries implements AutoCloseable {
                   "Discarded the scheduler input of a decision because the write queue is"
                       + " full; 'rulemaker explain' cannot show that decision"));
 
-  /**
-   * Creates a series in a directory. The callback runs on the writer thread after each file is
-   * saved.
-   */
-  public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> onSaved) {
+  /** Creates a series in a directory. */
+  public InputSeries(Path directory) {
     this.directory = directory;
-    this.onSaved = onSaved;
   }
 
   /** Stores an input asynchronously, unless its series limit is 0. */
@@ -93,7 +87,6 @@ public final class InputSeries implements AutoCloseable {
       Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
       LOG.info(
           "Decision {}{}: scheduler input saved to {}", input.decision(), logSuffix(series), file);
-      onSaved.accept(input, file);
     } catch (IOException e) {
       LOG.warn(
           "Decision {}: cannot save the scheduler input, so it will not be available to"

@@ -187,9 +187,7 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
   }
 
   private void policies() {
-    add("/policies/load", Policies.class, in -> PolicyChanges.load(in.sources(), false));
-    add("/policies/load-shadow", Policies.class, in -> PolicyChanges.load(in.sources(), true));
-    add("/policies/promote", Names.class, in -> PolicyChanges.promote(in.names));
+    add("/policies/load", Policies.class, in -> PolicyChanges.load(in.sources()));
     add("/policies/remove", Names.class, in -> PolicyChanges.remove(in.names));
     add("/policies/rollback", Version.class, in -> PolicyChanges.rollback(in.version));
   }

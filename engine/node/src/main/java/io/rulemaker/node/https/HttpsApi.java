@@ -68,8 +68,6 @@ record HttpsApi(
     router.get(V1 + "/status", VIEWER, this::status);
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);
     query(router, V1 + "/policies", VIEWER, http -> scheduler(http).conclusions());
-    query(
-        router, V1 + "/policies/shadow", OPERATOR, http -> admin(http.user()).policies().shadow());
     router.post(V1 + "/policies/compare", OPERATOR, this::comparePolicies);
     new ChangeRoutes(router, this::admin).addAll();
   }

@@ -18,7 +18,7 @@ class InputSeriesTest {
   private int limit = -1;
 
   private void save(String series, int... epochs) {
-    try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
+    try (InputSeries inputSeries = new InputSeries(directory)) {
       for (int epoch : epochs) {
         inputSeries.save(input(series, epoch));
       }
@@ -79,7 +79,7 @@ class InputSeriesTest {
   @Test
   void toleratesUnwritableDirectory() throws Exception {
     Path file = Files.writeString(directory.resolve("occupied"), "");
-    try (InputSeries inputSeries = new InputSeries(file, (stored, at) -> {})) {
+    try (InputSeries inputSeries = new InputSeries(file)) {
       inputSeries.save(input("pe-input", 1));
     }
     assertTrue(Files.isRegularFile(file));

@@ -121,7 +121,7 @@ class TimelineRecorderTest {
       recorder.start();
       polls.acquire(3); // The recorder has seen the idle cluster, but no analysis of it yet.
       synchronized (this) {
-        cluster.findings = new Reply.Findings(null, summaryWithRemedy("node online n2"));
+        cluster.findings = new Reply.Findings(summaryWithRemedy("node online n2"));
         nowMs += Incident.QUIET_MS;
         polls.drainPermits();
       }

@@ -352,16 +352,13 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void operatorCanActivateRuleLoadedInShadowMode() throws Exception {
+  void operatorCanLoadRule() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
-    browser.click(".rule button", "Load in shadow mode");
+    browser.click(".rule button", "Load");
     browser.click("dialog button", "Apply");
-    browser.await("!document.querySelector('dialog').open");
-    browser.await("document.querySelector('.shadow')?.innerText.includes('site.drl')");
-    browser.click(".shadow a", "Activate");
-    browser.click("dialog button", "Apply");
-    browser.await("!document.querySelector('.shadow')");
+    browser.await("document.querySelector('.toast')?.innerText.includes('Loaded site.drl')");
+    assertTrue(cluster.text().contains("web prefers n1"), cluster.text());
   }
 
   @Test

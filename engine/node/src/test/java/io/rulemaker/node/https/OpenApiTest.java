@@ -209,7 +209,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     cluster.members(List.of("n1", "n2"));
     cluster.standbyUntilRestart("n1");
     for (Operation operation : operations) {
-      if (operation.template().matches(".*/(policies/load.*|tickets/grant)")) {
+      if (operation.template().matches(".*/(policies/load|tickets/grant)")) {
         assertEquals(200, call(operation, "", operation.example()).statusCode());
       }
     }
@@ -249,7 +249,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
         Map.of(
             400, get("/a%2f..%2fb"),
             401, send(request("/api/v1/status")),
-            403, get("/api/v1/policies/shadow"),
+            403, get("/api/v1/configuration"),
             404, post("/run", basic("alice", alicesToken), "{}"),
             405, send(request("/health").DELETE()),
             431, get("/", "X-Padding", "x".repeat(40_000)));

@@ -12,24 +12,15 @@ import java.util.Optional;
 
 /**
  * Custom policies stored in the replicated configuration, so that every member schedules with the
- * same policies: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow
- * mode are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the
- * active ones but have no effect.
+ * same policies: {@code <policies><policy id="NAME.drl" text="…"/></policies>}.
  */
 public final class ConfiguredPolicies {
   private static final String SECTION = "policies";
   private static final String POLICY = "policy";
-  private static final String SHADOW = "shadow";
   private static final String TEXT = "text";
 
   /** The attribute that marks a policy as restored by a rollback. */
   private static final String RESTORED = "restored";
-
-  /**
-   * The attribute that holds a shadow policy's name. Using {@code id} would collide with the id of
-   * the active policy.
-   */
-  private static final String SHADOW_NAME = "name";
 
   /** The pattern of valid policy names. Each member uses the name as a file name. */
   public static final String NAME = "[^/\\p{Cntrl}]{1,100}";
@@ -55,31 +46,23 @@ public final class ConfiguredPolicies {
    */
   public static List<PolicySource> in(Element configuration) {
     Element section = configuration == null ? null : configuration.child(SECTION);
-    return all(section, POLICY);
+    return all(section);
   }
 
-  public static List<PolicySource> shadows(Element cib) {
-    Element configuration = cib == null ? null : cib.child("configuration");
-    return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
-  }
-
-  /**
-   * Returns the policies that would be active if each shadow policy were activated, replacing any
-   * active policy with the same name.
-   */
-  public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
-    List<PolicySource> all = new ArrayList<>(shadows);
-    active.stream()
-        .filter(old -> shadows.stream().noneMatch(each -> each.file().equals(old.file())))
+  /** Returns the added policies, and the existing ones that they do not replace by name. */
+  public static List<PolicySource> merged(List<PolicySource> existing, List<PolicySource> added) {
+    List<PolicySource> all = new ArrayList<>(added);
+    existing.stream()
+        .filter(old -> added.stream().noneMatch(each -> each.file().equals(old.file())))
         .forEach(all::add);
     return all;
   }
 
-  private static List<PolicySource> all(Element section, String kind) {
+  private static List<PolicySource> all(Element section) {
     if (section == null) {
       return List.of();
     }
-    return section.children(kind).stream().map(ConfiguredPolicies::source).toList();
+    return section.children(POLICY).stream().map(ConfiguredPolicies::source).toList();
   }
 
   private static PolicySource source(Element policy) {
@@ -100,7 +83,7 @@ public final class ConfiguredPolicies {
   public static boolean isPlain(Element configuration) {
     return configuration.children(SECTION).stream()
         .flatMap(section -> section.children().stream())
-        .allMatch(each -> (each.is(POLICY) || each.is(SHADOW)) && each.children().isEmpty());
+        .allMatch(each -> each.is(POLICY) && each.children().isEmpty());
   }
 
   public static Element section(List<PolicySource> policies) {
@@ -129,10 +112,7 @@ public final class ConfiguredPolicies {
             each.is(POLICY)
                 && name(each).matches(NAME)
                 && (each.has(RESTORED) || !enabled.contains(source(each))));
-    boolean known =
-        of(former).containsAll(all(checked, POLICY))
-            && shadows(former).containsAll(all(checked, SHADOW));
-    return known ? null : checked;
+    return of(former).containsAll(all(checked)) ? null : checked;
   }
 
   /**
@@ -150,14 +130,10 @@ public final class ConfiguredPolicies {
       }
     }
     try {
-      List<PolicySource> all = new ArrayList<>(all(section, POLICY));
+      List<PolicySource> all = new ArrayList<>(all(section));
       all.addAll(own);
       UserPolicies.compile(all);
-      List<PolicySource> shadows = all(section, SHADOW);
-      if (!shadows.isEmpty()) {
-        UserPolicies.compile(promoted(all, shadows));
-      }
-      return UserPolicies.compile(all(section, POLICY)).missingAnnotations().stream().findFirst();
+      return UserPolicies.compile(all(section)).missingAnnotations().stream().findFirst();
     } catch (PolicyException e) {
       return Optional.of(String.join("; ", e.problems()));
     }
@@ -165,7 +141,17 @@ public final class ConfiguredPolicies {
 
   /** Adds a policy to a configuration, replacing any policy with the same name. */
   public static void put(Element configuration, PolicySource policy) {
-    put(configuration, POLICY, policy);
+    store(configuration, policy);
+  }
+
+  private static Element store(Element configuration, PolicySource policy) {
+    Element section = configuration.getOrCreateChild(SECTION);
+    Element same = section.child(POLICY, "id", policy.file());
+    Element target = same == null ? section.add(new Element(POLICY)) : same;
+    if (!source(target).equals(policy)) {
+      target.set("id", policy.file()).set(TEXT, policy.text()).set(RESTORED, null);
+    }
+    return target;
   }
 
   /** Restores the active policies of an earlier version, and exempts them from validation. */
@@ -173,56 +159,17 @@ public final class ConfiguredPolicies {
     List<PolicySource> current = in(configuration);
     if (!current.equals(policies)) {
       current.forEach(policy -> remove(configuration, policy.file()));
-      policies.forEach(policy -> put(configuration, POLICY, policy).set(RESTORED, "true"));
+      policies.forEach(policy -> store(configuration, policy).set(RESTORED, "true"));
     }
   }
 
-  /** Adds a policy in shadow mode. The active policy is not affected. */
-  public static void putShadow(Element configuration, PolicySource policy) {
-    put(configuration, SHADOW, policy);
-  }
-
-  private static Element put(Element configuration, String kind, PolicySource policy) {
-    Element section = configuration.getOrCreateChild(SECTION);
-    Element same = find(section, kind, policy.file());
-    Element target = same == null ? section.add(new Element(kind)) : same;
-    if (!source(target).equals(policy)) {
-      target.set(key(target), policy.file()).set(TEXT, policy.text()).set(RESTORED, null);
-    }
-    return target;
-  }
-
-  /** Removes an active policy from a configuration. Returns true if the policy existed. */
-  public static boolean remove(Element configuration, String name) {
-    return remove(configuration, POLICY, name);
-  }
-
-  /** Removes a shadow policy from a configuration. Returns true if the policy existed. */
-  public static boolean removeShadow(Element configuration, String name) {
-    return remove(configuration, SHADOW, name);
-  }
-
-  private static boolean remove(Element configuration, String kind, String name) {
-    Element found = find(configuration.getOrCreateChild(SECTION), kind, name);
-    if (found != null) {
-      found.detach();
-    }
-    return found != null;
+  /** Removes a policy from a configuration, if it exists. */
+  public static void remove(Element configuration, String name) {
+    configuration.getOrCreateChild(SECTION).removeChildren(each -> name.equals(name(each)));
   }
 
   private static String name(Element policy) {
-    return policy.get(key(policy), "");
-  }
-
-  private static String key(Element policy) {
-    return policy.is(SHADOW) ? SHADOW_NAME : "id";
-  }
-
-  private static Element find(Element section, String kind, String name) {
-    return section.children(kind).stream()
-        .filter(each -> name.equals(name(each)))
-        .findFirst()
-        .orElse(null);
+    return policy.get("id", "");
   }
 
   /**

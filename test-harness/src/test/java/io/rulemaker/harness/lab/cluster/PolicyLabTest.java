@@ -1,6 +1,5 @@
 package io.rulemaker.harness.lab.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,10 +52,9 @@ class PolicyLabTest {
     }
   }
 
-  private void load(String host, String banned, String... options) throws Exception {
+  private void load(String host, String banned) throws Exception {
     Path file = Files.writeString(directory.resolve("site.drl"), BAN_POLICY.formatted(banned));
-    String option = options.length == 0 ? "--wait" : options[0];
-    cluster.command(host, "policy", "load", file.toString(), option);
+    cluster.command(host, "policy", "load", file.toString(), "--wait");
   }
 
   private static void awaitRunningOn(String node, String... hosts) throws LabException {
@@ -126,22 +124,5 @@ class PolicyLabTest {
     cluster.await(
         "the status shows no rejection",
         () -> !cluster.command(one, "status").contains("REJECTED"));
-  }
-
-  /** Requires an otherwise idle machine, because shadow policies run only on idle CPU time. */
-  @Test
-  void showsEffectOfShadowPoliciesBeforeActivation() throws Exception {
-    String home = cluster.nodesOf("any").iterator().next();
-    load("p1", home, "--shadow");
-    cluster.command("p1", "node", "attribute", "p1", "rack=7");
-    for (LabHost host : HOSTS) {
-      cluster.await(
-          host.name() + " shows the difference",
-          () -> cluster.command(host.name(), "policy", "shadow").matches("(?s).*\\+ .* any .*"));
-    }
-    assertEquals(Set.of(home), cluster.nodesOf("any"));
-    cluster.command("p2", "policy", "promote", "--wait");
-    cluster.await("the resource leaves " + home, () -> !cluster.nodesOf("any").contains(home));
-    cluster.command("p2", "policy", "remove", "site.drl", "--wait");
   }
 }

@@ -30,8 +30,6 @@ const commands = {
   'node fence': ['/nodes/fence', node],
   'node utilization': ['/nodes/utilization', node, values],
   'policy load': ['/policies/load', files],
-  'policy load --shadow': ['/policies/load-shadow', files],
-  'policy promote': ['/policies/promote', all('names')],
   'policy remove': ['/policies/remove', all('names')],
   'policy rollback': ['/policies/rollback', one('version')],
   'property set': ['/configuration/properties', values],

@@ -33,9 +33,6 @@ export class Policies extends Component {
       this.version = version;
       try {
         this.setState({policies: await get('/policies')});
-        if (this.props.state.user.role === 'operator') {
-          this.setState({shadow: await get('/policies/shadow')});
-        }
       } catch (error) {
         this.setState({error: error.message});
       }
@@ -55,7 +52,7 @@ export class Policies extends Component {
     return [{name: this.state.name, text: this.state.text}];
   }
 
-  render({state, update}, {policies, shadow, error, text, name, difference}) {
+  render({state, update}, {policies, error, text, name, difference}) {
     return [
       error && h('p', {class: 'problem bad'}, error),
       policies?.length === 0 && h('p', {class: 'facts'}, t('builtInOnly')),
@@ -67,10 +64,6 @@ export class Policies extends Component {
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
           rule.conclusions.length === 0 ? h('small', {}, ' ' + t('noConclusions'))
             : h('ul', {}, rule.conclusions.map(fact => h('li', {}, h('code', {}, fact))))))))),
-      shadow?.policies.length > 0 && h('article', {class: 'policy shadow'},
-        h('h2', {}, t('shadow')),
-        h('nav', {}, h('a', {class: 'button', href: path('do', 'policy', 'promote')}, t('activatePolicy'))),
-        shadowStatistics(shadow)),
       state.user.role === 'operator' && h('form', {
         class: 'rule', onSubmit: event => { event.preventDefault(); this.tryIt(); },
       },
@@ -90,21 +83,9 @@ export class Policies extends Component {
           h('button', {
             class: 'button', type: 'button',
             onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load'); },
-          }, t('load')),
-          h('button', {
-            class: 'button', type: 'button',
-            onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load', '--shadow'); },
-          }, t('loadShadow')))),
+          }, t('load')))),
     ];
   }
-}
-
-function shadowStatistics({policies, statistics}) {
-  const {different = 0, decisions = 0, last = []} = statistics ?? {};
-  return [
-    h('p', {}, `${policies.join(', ')}: ${t('decisionsDiffer', different, decisions)}`),
-    last.map(({atMs, lines}) => h('pre', {}, [new Date(atMs).toLocaleString(), ...lines].join('\n'))),
-  ];
 }
 
 const comparisonText = ({decisions, differences}) => [

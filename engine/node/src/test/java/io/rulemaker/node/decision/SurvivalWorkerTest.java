@@ -15,18 +15,15 @@ import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests shadow-mode decisions and failure simulations, which run in a child process. */
-class ShadowRunnerTest {
+/** Tests failure simulations, which run in a child process. */
+class SurvivalWorkerTest {
   private static final String CIB =
       """
 <cib validate-with="pacemaker-4.0" epoch="5" have-quorum="1" dc-uuid="1" execution-date="1795000000">
@@ -76,30 +73,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
     TIMERS.close();
   }
 
-  @TempDir Path directory;
   private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
-
-  @Test
-  void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
-    List<PolicySource> active = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
-    PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
-    try (InputSeries inputs =
-        new InputSeries(directory, new ShadowRunner(WORKER, () -> active, answers::add)::onSaved)) {
-      Element cib = CibReader.parse(CIB, "test");
-      // Decision 6 has no shadow-mode policies, so it must not be re-evaluated.
-      inputs.save(new MemberOutput.SaveInput(6, "pe-input", -1, cib));
-      cib = cib.copy();
-      ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
-      inputs.save(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
-      MemberInput.ShadowDecided reported =
-          (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
-      assertEquals(PolicySource.digest(List.of(shadow)), reported.policies());
-      assertEquals(7, reported.decision());
-      assertEquals(
-          List.of("- Start web ( n1 )", "+ Start web ( n2 )"),
-          reported.difference().stream().map(line -> line.replaceAll(" +", " ")).toList());
-    }
-  }
 
   @Test
   void reportsFailureToleranceUnderActivePolicies() throws Exception {
