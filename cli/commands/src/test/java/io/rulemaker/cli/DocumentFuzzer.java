@@ -19,7 +19,7 @@ import java.io.ByteArrayInputStream;
 
 /** Fuzzes the formats in which clients send a configuration. */
 class DocumentFuzzer {
-  private static final Element CONFIGURATION = new FakeCluster().cib.child("configuration");
+  private static final Element CIB = new FakeCluster().cib;
 
   @FuzzTest(maxDuration = "10m")
   void cibXml(byte[] data) throws CibException {
@@ -38,14 +38,14 @@ class DocumentFuzzer {
 
   @FuzzTest(maxDuration = "10m")
   void cibPatch(byte[] data) {
-    Element configuration = CONFIGURATION.copy();
+    Element cib = CIB.copy();
     try {
       new XmlPatch(CibReader.read(new ByteArrayInputStream(data), "input", "diff"))
-          .apply(configuration);
+          .applyToDocument(cib);
     } catch (CibException | EditException rejected) {
       return;
     }
-    CibWriter.write(configuration);
+    CibWriter.write(cib);
   }
 
   @FuzzTest(maxDuration = "10m")

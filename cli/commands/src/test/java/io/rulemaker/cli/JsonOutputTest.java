@@ -54,7 +54,6 @@ class JsonOutputTest {
       property set = batch-limit=1
       property unset = cluster-name
       configure (load|replace) = DIR/a.crm
-      configure patch = DIR/patch.xml
       configure save = crmsh -
       configure delete = db
       configure rename = db other --force
@@ -91,7 +90,6 @@ class JsonOutputTest {
   Stream<DynamicTest> everyCommandPrintsOneJsonDocument() throws IOException {
     Files.writeString(directory.resolve("a.crm"), "primitive x lsb:x\nproperty stonith-enabled=0");
     Files.writeString(directory.resolve("a.drl"), "package site;");
-    Files.writeString(directory.resolve("patch.xml"), "<diff format='2'/>");
     json("configure node n4");
     json("integration add hook webhook url=https://localhost/");
     json("policy load DIR/a.drl");

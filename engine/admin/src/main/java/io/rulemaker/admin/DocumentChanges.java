@@ -1,12 +1,11 @@
 package io.rulemaker.admin;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
-import static io.rulemaker.admin.common.AdminException.Kind.OUTDATED;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ConfigurationFiles;
 import io.rulemaker.admin.common.ConfigurationSource;
@@ -16,11 +15,9 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.IdPreserver;
 import io.rulemaker.cib.edit.AgentEntries;
-import io.rulemaker.cib.edit.ChangeReverter;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.EditException;
-import io.rulemaker.cib.edit.XmlPatch;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
@@ -35,9 +32,6 @@ import java.util.stream.Collectors;
  * changes the console section; see {@link ConsoleChanges}.
  */
 public final class DocumentChanges {
-  private static final String CONSOLE_HINT =
-      "Use 'rulemaker cluster console' and 'rulemaker cluster user' instead.";
-
   private DocumentChanges() {}
 
   /** Produces a complete {@code configuration} element. */
@@ -61,17 +55,29 @@ public final class DocumentChanges {
   }
 
   /**
-   * Makes the configuration and the active policies match the files in one change, and reports the
-   * plan first. Keeps the entries that the cluster maintains, and the parts that files cannot
-   * declare: integrations and the console section.
+   * Makes the configuration match the files in one change. Keeps the entries that the cluster
+   * maintains, integrations, the console section and, unless the files {@linkplain
+   * ConfigurationFiles#declaresPolicies declare them}, the policies. A dry run also reports the
+   * effect on fault tolerance.
+   *
+   * @throws AdminException if the files contain only single sections or objects, because replacing
+   *     the configuration with those would delete everything else
    */
-  public static Change sync(ConfigurationFiles files) {
+  public static Change replace(ConfigurationFiles files) {
+    if (!files.hasDirectory() && files.sources().stream().allMatch(ConfigurationSource::isPart)) {
+      throw INVALID_INPUT.exception(
+          "Invalid input '%s': expected a whole configuration. To apply a part, use 'rulemaker"
+              + " configure load', or 'cibadmin --replace --scope SECTION'.",
+          files.name());
+    }
     return fromSources(
         files.sources(),
         context -> {
-          context.showPlan();
+          if (context.options().dryRun()) {
+            context.showPlan();
+          }
           replaceWith(
-                  "Synchronized the configuration with " + files.name(),
+                  "Replaced the configuration with " + files.name(),
                   state -> {
                     Element declared = declared(files, Cibs.configuration(state.cib()));
                     PolicyChanges.check(
@@ -88,9 +94,11 @@ public final class DocumentChanges {
    */
   private static Element declared(ConfigurationFiles files, Element current) throws EditException {
     Element declared = empty(current);
-    for (PolicySource policy : ConfiguredPolicies.in(current)) {
-      if (files.policies().stream().noneMatch(each -> each.file().equals(policy.file()))) {
-        ConfiguredPolicies.remove(declared, policy.file());
+    if (files.declaresPolicies()) {
+      for (PolicySource policy : ConfiguredPolicies.in(current)) {
+        if (files.policies().stream().noneMatch(each -> each.file().equals(policy.file()))) {
+          ConfiguredPolicies.remove(declared, policy.file());
+        }
       }
     }
     ConfigurationMerger.keepNodes(declared, current);
@@ -101,120 +109,6 @@ public final class DocumentChanges {
     return ConfigurationText.isEquivalent(current, declared) ? current : declared;
   }
 
-  /** Merges XML into existing objects. Attributes that the XML omits keep their values. */
-  public static Change merge(ConfigurationSource source) {
-    Element xml = source.requireXml("--merge", INVALID_ARGUMENT);
-    Element given = xml.is("cib") || xml.is("configuration") ? source.configuration() : xml;
-    return fromSources(
-        List.of(source),
-        Change.edit(
-            (edit, state) -> {
-              ConfigurationMerger.overlayOnto(edit.result(), given);
-              requireSameConsole(source, state, edit.result());
-              return "Merged " + source.name();
-            }));
-  }
-
-  /**
-   * Replaces the whole configuration, except that existing nodes are kept. If the source contains
-   * only one section or object, replaces only that part.
-   *
-   * @param rejectOutdated whether to fail if the source is a CIB with an older configuration
-   *     version
-   */
-  public static Change replace(ConfigurationSource source, boolean rejectOutdated) {
-    Element xml = source.configuration();
-    return replaceFrom(
-        source,
-        "Replaced the configuration with " + source.name(),
-        state -> {
-          if (rejectOutdated) {
-            requireNotOlder(source, CibVersion.of(state.cib()));
-          }
-          Element current = Cibs.configuration(state.cib());
-          if (source.isPart()) {
-            if (source.isSection()) {
-              current.getOrCreateChild(xml.children().get(0).name()).removeChildren(child -> true);
-            }
-            ConfigurationMerger.into(current, xml);
-            new AgentEntries(Cibs.configuration(state.cib()), current).addMissing();
-            return current;
-          }
-          Element replacement = xml == null ? empty(current) : xml.copy();
-          ConfigurationMerger.keepNodes(replacement, current);
-          if (xml == null) {
-            source.applyTo(replacement);
-          }
-          Housekeeping.keep(current, replacement);
-          return replacement;
-        });
-  }
-
-  private static void requireNotOlder(ConfigurationSource source, CibVersion current) {
-    Element root = source.requireXml("a version check", INVALID_INPUT);
-    CibVersion given = CibVersion.of(root);
-    if (root.has("epoch")
-        && given.compareTo(current) < 0
-        && !given.configuration().equals(current.configuration())) {
-      throw OUTDATED.exception(
-          "The input has version %s, but the current version is %s. To discard the newer changes,"
-              + " use 'rulemaker configure replace FILE'.",
-          given.configuration(), current.configuration());
-    }
-  }
-
-  /**
-   * Applies the changes that turn {@code base} into {@code source}. Both XML documents must cover
-   * the same part of the configuration. Fails if they conflict with a concurrent change.
-   */
-  public static Change applyDifference(ConfigurationSource base, ConfigurationSource source) {
-    base.requireXml("--base", INVALID_ARGUMENT);
-    source.requireXml("--base", INVALID_ARGUMENT);
-    if (!base.describeScope().equals(source.describeScope())) {
-      throw INVALID_ARGUMENT.exception(
-          "The files must have the same scope, but '%s' covers %s and '%s' covers %s.",
-          base.name(), base.describeScope(), source.name(), source.describeScope());
-    }
-    Element before = base.configuration();
-    Element after = source.configuration();
-    return replaceFrom(
-        source,
-        "Applied the differences between " + base.name() + " and " + source.name(),
-        state -> {
-          Element configuration = Cibs.configuration(state.cib());
-          List<String> conflicts = ChangeReverter.apply(configuration, after, before);
-          if (!conflicts.isEmpty()) {
-            throw OUTDATED.exception(
-                "Another client has also changed %s, so nothing was changed. Repeat your edit on a"
-                    + " current copy of the configuration.",
-                String.join(", ", conflicts));
-          }
-          return configuration;
-        });
-  }
-
-  /**
-   * Applies a patch in the format of {@code crm_diff}. Unless {@code anyVersion} is true, fails if
-   * the patch was created for another configuration version.
-   */
-  public static Change patch(ConfigurationSource source, boolean anyVersion) {
-    Element xml = source.requireXml("a patch", INVALID_INPUT);
-    return Change.editFromInput(
-        (edit, state) -> {
-          XmlPatch patch = new XmlPatch(xml);
-          String current = CibVersion.of(state.cib()).configuration();
-          if (!anyVersion && patch.source() != null && !patch.source().equals(current)) {
-            throw OUTDATED.exception(
-                "The patch applies to version %s, but the current version is %s. Create it again,"
-                    + " or use --any-version.",
-                patch.source(), current);
-          }
-          patch.apply(edit.result());
-          requireSameConsole(source, state, edit.result());
-          return "Applied the patch " + source.name();
-        });
-  }
-
   /**
    * Replaces the configuration with an edited copy, and fails if the configuration has changed
    * since the copy was made.
@@ -223,21 +117,24 @@ public final class DocumentChanges {
    * @param xml whether the copy is XML rather than crmsh statements
    */
   public static Change saveEdited(Element original, ConfigurationSource edited, boolean xml) {
-    return replaceFrom(
-        edited,
-        "Edited the configuration",
+    Replacement replacement =
         state -> {
           requireUnchanged(original, state.cib());
           Element before = Cibs.configuration(original);
           if (xml) {
-            edited.requireXml("--xml", INVALID_INPUT);
-            return edited.configuration();
+            Element configuration = edited.configuration();
+            if (configuration == null) {
+              throw INVALID_INPUT.exception(
+                  "Invalid input '%s': --xml requires XML.", edited.name());
+            }
+            return configuration;
           }
-          Element replacement = empty(before);
-          edited.applyTo(replacement);
-          IdPreserver.restore(replacement, before);
-          return replacement;
-        });
+          Element configuration = empty(before);
+          edited.applyTo(configuration);
+          IdPreserver.restore(configuration, before);
+          return configuration;
+        };
+    return fromSources(List.of(edited), replaceWith("Edited the configuration", replacement));
   }
 
   /** Replaces objects with their edited crmsh statements, unless one of them has changed. */
@@ -284,28 +181,15 @@ public final class DocumentChanges {
       for (ConfigurationSource source : sources) {
         source.upgradeWarnings().forEach(context::warn);
         if (source.hasConsoleSection()) {
-          context.warn("Ignored the console section in " + source.name() + ". " + CONSOLE_HINT);
+          context.warn(
+              "Ignored the console section in "
+                  + source.name()
+                  + ". Use 'rulemaker cluster console' and 'rulemaker cluster user' instead.");
         }
       }
       context.checkSchema();
       change.run(context);
     };
-  }
-
-  /** Fails if a patch or a fragment has changed an element of the console section. */
-  private static void requireSameConsole(
-      ConfigurationSource source, Reply.State state, Element result) {
-    if (!ConsoleSettings.of(result)
-        .equals(ConsoleSettings.of(state.cib().child("configuration")))) {
-      throw INVALID_INPUT.exception(
-          "Invalid input '%s': it cannot change the console section. %s",
-          source.name(), CONSOLE_HINT);
-    }
-  }
-
-  private static Change replaceFrom(
-      ConfigurationSource source, String description, Replacement replacement) {
-    return fromSources(List.of(source), replaceWith(description, replacement));
   }
 
   /**
@@ -332,7 +216,7 @@ public final class DocumentChanges {
             });
   }
 
-  static void overwrite(ConfigurationEdit edit, Element configuration) {
+  private static void overwrite(ConfigurationEdit edit, Element configuration) {
     edit.result().removeChildren(child -> true);
     configuration.children().forEach(section -> edit.result().add(section.copy()));
   }

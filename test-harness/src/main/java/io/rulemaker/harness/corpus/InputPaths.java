@@ -74,7 +74,7 @@ public record InputPaths(long defaultSeconds) {
     try {
       // Many inputs test how the scheduler handles configuration errors, so force the change.
       admin.apply(
-          DocumentChanges.load(new ConfigurationFiles(source.name(), List.of(source), List.of())),
+          DocumentChanges.load(ConfigurationFiles.of(source)),
           ChangeOptions.DEFAULT.withForce(true));
     } catch (AdminException e) {
       return e.getMessage();

@@ -139,19 +139,11 @@ final class AdminOperations {
                   t.coin() ? t.service() : t.topLevelResource(), "r" + t.number()),
           UNDO);
   static final AdminOperation RETYPE =
-      define("DocumentChanges.merge retype", 2, AdminOperations::retype);
+      define("DocumentChanges.load retype", 2, AdminOperations::retype);
   static final AdminOperation CHANGE_GROUP =
-      define(
-          "DocumentChanges.replace regroup",
-          2,
-          t -> DocumentChanges.replace(edited(REGROUP, t), false));
+      define("DocumentChanges.replace regroup", 2, t -> replace(REGROUP, t));
   static final AdminOperation CHANGE_CLONE =
-      define(
-          "DocumentChanges.applyDifference clone",
-          2,
-          t ->
-              DocumentChanges.applyDifference(
-                  source(t.cib().child("configuration")), edited(RECLONE, t)));
+      define("DocumentChanges.replace clone", 2, t -> replace(RECLONE, t));
 
   /** The change that the operator applies with an undo delay, and then confirms. */
   static final AdminOperation TENTATIVE_CHANGE =
@@ -219,9 +211,11 @@ final class AdminOperations {
     define(
         "NodeChanges.setReportedAttributes",
         1,
-        t -> NodeChanges.setReportedAttributes(List.of(load(t))));
+        t -> NodeChanges.setReportedAttributes(List.of(reportedLoad(t))));
     define(
-        "Command.Dampen", 1, t -> send(new Command.Dampen(load(t), t.random().between(0, 3_000))));
+        "Command.Dampen",
+        1,
+        t -> send(new Command.Dampen(reportedLoad(t), t.random().between(0, 3_000))));
     define(
         "Command.OnBehalfOf",
         1,
@@ -256,15 +250,12 @@ final class AdminOperations {
         1,
         t ->
             DocumentChanges.load(
-                files(
+                ConfigurationFiles.of(
                     new ConfigurationSource(
                         "new.crm",
                         "primitive q" + t.number() + " ocf:sim:Dummy op monitor interval=10s"))));
-    define("DocumentChanges.patch retype", 1, AdminOperations::retypeWithPatch);
-    define(
-        "DocumentChanges.sync",
-        1,
-        t -> DocumentChanges.sync(files(edited(t.coin() ? REGROUP : RECLONE, t))));
+    define("DocumentChanges.saveEdited retype", 1, AdminOperations::retypeInEditor);
+    define("DocumentChanges.replace", 1, t -> replace(t.coin() ? REGROUP : RECLONE, t));
     define(
         "DocumentChanges.saveEdited",
         1,
@@ -349,31 +340,27 @@ final class AdminOperations {
     return ConfigurationChanges.define(List.of(statement.split(" ")));
   }
 
-  private static Change retype(Targets t) {
-    Element primitive = t.primitive();
-    return primitive == null
-        ? null
-        : DocumentChanges.merge(
-            source(primitive.copyWithoutChildren().set("type", "Type" + t.number())));
+  private static Change replace(ResourceEdits.Kind kind, Targets t) {
+    return DocumentChanges.replace(ConfigurationFiles.of(edited(kind, t)));
   }
 
-  private static Change retypeWithPatch(Targets t) {
+  private static Change load(Element object) {
+    return DocumentChanges.load(ConfigurationFiles.of(source(object)));
+  }
+
+  private static Change retype(Targets t) {
+    Element primitive = t.primitive();
+    return primitive == null ? null : load(primitive.set("type", "Type" + t.number()));
+  }
+
+  private static Change retypeInEditor(Targets t) {
     Element primitive = t.primitive();
     if (primitive == null) {
       return null;
     }
-    Element parent = primitive.parent();
-    String path =
-        "/cib/configuration/resources%s/primitive[@id='%s']"
-            .formatted(
-                parent.is("resources") ? "" : "/%s[@id='%s']".formatted(parent.name(), parent.id()),
-                primitive.id());
-    Element patch = new Element("diff").set("format", "2");
-    patch
-        .add(new Element("change").set("operation", "modify").set("path", path))
-        .add(new Element("change-result"))
-        .add(primitive.copyWithoutChildren().set("type", "Type" + t.number()));
-    return DocumentChanges.patch(source(patch), true);
+    String xml = CibWriter.write(primitive.copy().set("type", "Type" + t.number()));
+    return DocumentChanges.saveEdited(
+        List.of(primitive), new ConfigurationSource("edited.crm", "xml " + xml.replace("\n", "")));
   }
 
   /** Returns whether erasing the properties keeps the settings that the checkers rely on. */
@@ -397,11 +384,7 @@ final class AdminOperations {
     return new ConfigurationSource("cluster.xml", CibWriter.write(xml));
   }
 
-  private static ConfigurationFiles files(ConfigurationSource source) {
-    return new ConfigurationFiles(source.name(), List.of(source), List.of());
-  }
-
-  private static Event.AttributeChanged load(Targets t) {
+  private static Event.AttributeChanged reportedLoad(Targets t) {
     return new Event.AttributeChanged(t.node(), "load", t.number());
   }
 

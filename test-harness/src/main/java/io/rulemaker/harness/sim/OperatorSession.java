@@ -313,11 +313,6 @@ final class OperatorSession {
   }
 
   private static ChangeOptions optionsFor(AdminOperation operation) {
-    if (operation.equals(CHANGE_CLONE)) {
-      // Merged with a concurrent change, a difference can define a primitive twice. An operator who
-      // forces such an invalid configuration cannot expect the resource to run.
-      return ChangeOptions.DEFAULT;
-    }
     return operation.equals(TENTATIVE_CHANGE) ? TENTATIVE : FORCED;
   }
 

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,106 +61,24 @@ public final class ConfigureCommand extends ClusterChangeCommand {
 
   @Command(
       name = "load",
-      description = {
-        "Load configuration files and policies as one change. Adds new objects and"
-            + " replaces objects with the same ID. Other objects are kept unless --sync is"
-            + " given.",
-        "A file contains XML, crmsh statements or a policy (.drl); - means standard"
-            + " input. XML can also be passed directly instead of a file name. A directory is"
-            + " searched recursively for .crm, .crmsh, .xml and .drl files."
-      })
+      description =
+          "Load configuration files and policies as one change. Adds new objects, replaces objects"
+              + " with the same ID, and keeps all others.")
   static int load(
-      @Mixin ChangeSession session,
-      @Mixin OptionChecks checks,
-      @Option(
-              names = "--merge",
-              description = "Merge one XML file into existing objects instead of replacing them.")
-          boolean merge,
-      @Option(
-              names = "--sync",
-              description =
-                  "Also delete the objects, options and policies that the files omit. First shows"
-                      + " the diff, the resulting actions and the effect on fault tolerance.")
-          boolean sync,
-      @Option(
-              names = "--check",
-              description = "Like --dry-run, but exit with 1 if the files would change anything.")
-          boolean check,
-      @Parameters(
-              arity = "1..*",
-              paramLabel = "FILE|DIR",
-              description = "Files or directories to apply, or - for standard input.")
-          List<String> paths) {
-    checks.onlyIf(paths.size() == 1 && !sync, "with one file and without --sync", "--merge");
-    checks.onlyIf(!check, "without --check", "--wait", "--undo-after");
-    Change change;
-    if (merge) {
-      change = DocumentChanges.merge(ConfigurationSource.read(paths.get(0)));
-    } else {
-      ConfigurationFiles files = ConfigurationFiles.read(paths);
-      change = sync ? DocumentChanges.sync(files) : DocumentChanges.load(files);
-    }
-    ChangeOptions options = session.options();
-    ChangeResult result = session.execute(change, check ? options.withDryRun(true) : options);
-    session.output.show(result);
-    return check && result.changed() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+      @Mixin ChangeSession session, @Mixin OptionChecks checks, @Mixin InputFiles files) {
+    return files.apply(session, checks, DocumentChanges::load);
   }
 
   @Command(
       name = "replace",
       description = {
-        "Replace the configuration with the contents of a file. Existing nodes are kept. If the"
-            + " file is the XML of one section, such as <resources>, the other sections are kept.",
-        "The file contains XML or crmsh statements; - means standard input."
+        "Make the configuration match the files. Like 'load', but also deletes the objects and"
+            + " options that the files omit. Nodes and integrations are kept.",
+        "Omitted policies are deleted only if the input includes a directory or a policy."
       })
-  static void replace(
-      @Mixin ChangeSession session,
-      @Mixin OptionChecks checks,
-      @Option(
-              names = "--base",
-              paramLabel = "FILE",
-              description =
-                  "Original CIB from which the input was derived. Only the differences are"
-                      + " applied, so other changes made since then are kept.")
-          String base,
-      @Option(
-              names = "--scope",
-              paramLabel = "SECTION",
-              description = "Replace only this section, such as constraints. The file must be XML.")
-          String scope,
-      @Option(
-              names = "--reject-outdated",
-              description =
-                  "Fail if the file is a CIB that is older than the active configuration.")
-          boolean rejectOutdated,
-      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
-          String file) {
-    checks.onlyIf(base == null && scope == null, "without --base and --scope", "--reject-outdated");
-    ConfigurationSource given = ConfigurationSource.read(file);
-    ConfigurationSource source = scope == null ? given : given.within(scope);
-    session.apply(
-        base == null
-            ? DocumentChanges.replace(source, rejectOutdated)
-            : DocumentChanges.applyDifference(ConfigurationSource.read(base), source));
-  }
-
-  @Command(
-      name = "patch",
-      description = {
-        "Apply a patch in crm_diff format (<diff format=\"2\">); - means standard input.",
-        "The patch is rejected (exit code 103) if it was created from a different configuration"
-            + " version."
-      })
-  static void patch(
-      @Mixin ChangeSession session,
-      @Option(
-              names = "--any-version",
-              description =
-                  "Apply the patch even if it was made for another configuration version.")
-          boolean anyVersion,
-      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
-          String file) {
-    session.apply(DocumentChanges.patch(ConfigurationSource.read(file), anyVersion));
+  static int replace(
+      @Mixin ChangeSession session, @Mixin OptionChecks checks, @Mixin InputFiles files) {
+    return files.apply(session, checks, DocumentChanges::replace);
   }
 
   @Command(
@@ -269,5 +188,31 @@ public final class ConfigureCommand extends ClusterChangeCommand {
     }
     boolean errors = problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR);
     return errors ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+  }
+
+  /** The arguments that {@code load} and {@code replace} share. */
+  static final class InputFiles {
+    @Option(
+        names = "--check",
+        description = "Like --dry-run, but exit with 1 if the files would change anything.")
+    private boolean check;
+
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FILE|DIR",
+        description =
+            "Files with XML, crmsh statements or a policy (.drl); - means standard input. XML can"
+                + " also be passed directly. A directory is searched recursively for .crm, .crmsh,"
+                + " .xml and .drl files.")
+    private List<String> paths;
+
+    private int apply(
+        ChangeSession session, OptionChecks checks, Function<ConfigurationFiles, Change> change) {
+      checks.onlyIf(!check, "without --check", "--wait", "--undo-after");
+      ChangeOptions options = check ? session.options().withDryRun(true) : session.options();
+      ChangeResult result = session.execute(change.apply(ConfigurationFiles.read(paths)), options);
+      session.output.show(result);
+      return check && result.changed() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+    }
   }
 }

@@ -1,7 +1,6 @@
 package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.ConfigurationChanges;
-import io.rulemaker.admin.DocumentChanges;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,14 +56,5 @@ public final class ConfigureIds extends ClusterChangeCommand {
       @Parameters(index = "1", paramLabel = "VALUE", description = "New value of the setting.")
           String value) {
     session.apply(ConfigurationChanges.set(path, value));
-  }
-
-  @Command(
-      name = "erase",
-      description =
-          "Delete the whole configuration. Nodes, console settings and console users are"
-              + " kept. Requires --force if resources exist.")
-  static void erase(@Mixin ChangeSession session) {
-    session.apply(DocumentChanges.erase());
   }
 }

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class AgentEntriesTest extends LiveConnectionTest {
   @BeforeEach
   void declareCluster() throws IOException {
     cluster.carriesOut = true;
-    ok("configure", "load", "--sync", "--force", file(DECLARED));
+    ok("configure", "replace", "--force", file(DECLARED));
   }
 
   private String file(String text) throws IOException {
@@ -87,24 +86,12 @@ class AgentEntriesTest extends LiveConnectionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"load", "load --sync", "replace"})
+  @ValueSource(strings = {"load", "replace"})
   void loadingFileKeepsEntriesWrittenByAgents(String command) throws IOException, EditException {
     agentsChoose("n1", "10");
     String file = file(DECLARED + "location home app 5: n1");
-    ok(
-        Stream.concat(Stream.of(("configure " + command).split(" ")), Stream.of(file))
-            .toArray(String[]::new));
+    ok("configure", command, file);
     assertTrue(section("constraints").contains("home"));
-    assertChosen("n1", "10");
-  }
-
-  @Test
-  void replacingSectionKeepsEntriesWrittenByAgents() throws EditException {
-    agentsChoose("n1", "10");
-    ok(
-        "configure",
-        "replace",
-        "<constraints><rsc_location id='home' rsc='app' node='n1' score='5'/></constraints>");
     assertChosen("n1", "10");
   }
 
@@ -112,7 +99,7 @@ class AgentEntriesTest extends LiveConnectionTest {
   void agentEntriesAreNotReportedAsDrift() throws IOException, EditException {
     agentsChoose("n1", "10");
     ok("configure", "location", "home", "app", "5:", "n1");
-    ok("configure", "load", "--sync", "--check", file(DECLARED + "location home app 5: n1"));
+    ok("configure", "replace", "--check", file(DECLARED + "location home app 5: n1"));
   }
 
   @Test
@@ -129,13 +116,13 @@ class AgentEntriesTest extends LiveConnectionTest {
     assertChosen("n2", "20");
 
     ok("configure", "delete", FENCE);
-    ok("configure", "load", "--sync", "--check", saved);
+    ok("configure", "replace", "--check", saved);
   }
 
   @Test
   void deletingResourceDeletesItsAgentEntries() throws IOException, EditException {
     agentsChoose("n1", "10");
-    ok("configure", "load", "--sync", file(BASE));
+    ok("configure", "replace", file(BASE));
     assertFalse(section("constraints").contains(FENCE));
     ATTRIBUTES.forEach(name -> assertFalse(section("nodes").contains(name), name));
   }

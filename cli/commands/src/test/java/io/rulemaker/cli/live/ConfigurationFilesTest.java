@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,27 +34,16 @@ class ConfigurationFilesTest extends LiveConnectionTest {
 </cib>
 """;
 
-  /**
-   * If the {@code --base} file covered more sections than the new file, applying their difference
-   * would delete every object in the extra sections.
-   */
+  /** Replacing the configuration with one of its parts would delete all the others. */
   @Test
-  void rejectsBaseFileThatCoversDifferentSections(@TempDir Path directory) throws IOException {
-    Path all = Files.writeString(directory.resolve("all"), FakeCluster.DOCUMENT);
-    Path part = Files.writeString(directory.resolve("part"), "<constraints/>");
-    Path text = Files.writeString(directory.resolve("text"), "primitive a Dummy");
-    Path none = Files.writeString(directory.resolve("none"), "<cib><configuration/></cib>");
-    refused(64, "configure", "replace", part.toString(), "--base", all.toString());
-    refused(64, "configure", "replace", text.toString(), "--base", all.toString());
-    refused(64, "configure", "load", "--merge", text.toString());
-    assertTrue(
-        refused(78, "configure", "replace", none.toString(), "--base", all.toString())
-            .contains("remove all"));
-    refused(64, "configure", "replace", part.toString(), "--scope", "resources");
+  void replaceRejectsPartOfConfiguration(@TempDir Path directory) throws IOException {
+    Path policy = Files.writeString(directory.resolve("a.drl"), "package site;");
+    String resources = "<resources><primitive id='a' class='lsb' type='a'/></resources>";
+    for (String part : List.of(resources, "<constraints/>", policy.toString())) {
+      assertTrue(
+          refused(65, "configure", "replace", "--force", part).contains("a whole configuration"));
+    }
     assertTrue(cluster.receivedCommands.isEmpty());
-    ok("configure", "replace", part.toString(), "--scope", "constraints");
-    assertFalse(section("constraints").contains("id="));
-    assertTrue(section("resources").contains("vip"));
   }
 
   /**
@@ -61,7 +51,10 @@ class ConfigurationFilesTest extends LiveConnectionTest {
    */
   @Test
   void doesNotEchoInlineXml(@TempDir Path directory) throws IOException {
-    ok("configure", "load", "--merge", "<primitive id=\"vip\" description=\"secret\"/>");
+    ok(
+        "configure",
+        "load",
+        "<primitive id=\"a\" class=\"lsb\" type=\"a\" description=\"secret\"/>");
     assertFalse(
         (output + errors + onlyCommand(Command.ChangeConfiguration.class).what())
             .contains("secret"));
@@ -83,29 +76,22 @@ class ConfigurationFilesTest extends LiveConnectionTest {
   }
 
   @Test
-  void offlineEditsAreSentAsSingleChangeThatKeepsConcurrentChanges(@TempDir Path directory) {
-    String base = directory.resolve("base.xml").toString();
+  void offlineEditsAreSentAsSingleChange(@TempDir Path directory) {
     String file = directory.resolve("cib.xml").toString();
-    ok("configure", "save", "xml", base);
     ok("configure", "save", "xml", file);
     ok("-f", file, "configure", "primitive", "a", "ocf:heartbeat:Dummy");
     ok("-f", file, "configure", "colocation", "a-with-db", "inf:", "a", "db");
     assertTrue(cluster.receivedCommands.isEmpty(), "the running cluster was changed");
     assertTrue(ok("-f", file, "status").contains("a\t(ocf:heartbeat:Dummy):\t Stopped"));
-    ok("property", "set", "no-quorum-policy=freeze");
-    ok("configure", "replace", file, "--base", base);
-    assertEquals(2, cluster.receivedCommands.size());
+    ok("configure", "replace", file);
+    assertEquals(1, cluster.receivedCommands.size());
     assertTrue(section("constraints").contains("a-with-db"));
-    assertTrue(section("crm_config").contains("freeze"));
   }
 
   @Test
-  void replaceAcceptsOutdatedCibUnlessRejectOutdatedIsSet(@TempDir Path directory)
-      throws IOException {
+  void replaceAcceptsOutdatedCib(@TempDir Path directory) throws IOException {
     String old = Files.writeString(directory.resolve("old.xml"), cluster.text()).toString();
     ok("property", "set", "batch-limit=3");
-    refused(103, "configure", "replace", old, "--reject-outdated");
-    refused(64, "configure", "replace", old, "--reject-outdated", "--scope", "crm_config");
     assertTrue(section("crm_config").contains("batch-limit"));
     ok("configure", "replace", old);
     assertFalse(section("crm_config").contains("batch-limit"));

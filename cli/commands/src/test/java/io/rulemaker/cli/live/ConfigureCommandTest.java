@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the {@code rulemaker configure} commands. */
 class ConfigureCommandTest extends LiveConnectionTest {
@@ -173,7 +171,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
         \tattributes rack=b
         node 3: n3
         primitive only ocf:heartbeat:Dummy
-        property cib-bootstrap-options: a=1 cluster-name=demo
+        property cib-bootstrap-options: cluster-name=demo a=1
         """,
         ok("configure", "show"));
   }
@@ -188,42 +186,6 @@ class ConfigureCommandTest extends LiveConnectionTest {
         refused(78, "configure", "load", file("order o web nothing"))
             .contains("nothing was changed"));
     assertTrue(cluster.receivedCommands.isEmpty());
-  }
-
-  @Test
-  void appliesPatchOnlyToItsSourceVersion() throws IOException {
-    String patch =
-        """
-<diff format="2">
-  <version>
-    <source admin_epoch="0" epoch="5" num_updates="0"/>
-    <target admin_epoch="0" epoch="6" num_updates="0"/>
-  </version>
-  <change operation="modify" path="/cib"><change-list/></change>
-  <change operation="create" path="/cib/configuration/crm_config/cluster_property_set[@id='cib-bootstrap-options']" position="0">
-    <nvpair id="m" name="maintenance-mode" value="true"/>
-  </change>
-  <change operation="delete" path="/cib/configuration/nodes/node[@id='2']/instance_attributes[@id='nodes-2']"/>
-  <change operation="modify" path="/cib/configuration/resources/primitive[@id='db']">
-    <change-list><change-attr name="type" operation="set" value="Stateful"/></change-list>
-  </change>
-  <change operation="move" path="/cib/configuration/resources/primitive[@id='db']" position="0"/>
-</diff>
-""";
-    ok("configure", "patch", file(patch));
-    assertTrue(section("crm_config").contains("maintenance-mode"));
-    assertFalse(section("nodes").contains("rack"));
-    assertTrue(
-        section("resources").startsWith("<resources>\n  <primitive id=\"db\" class=\"ocf\""));
-    assertTrue(section("resources").contains("type=\"Stateful\"/>"));
-    assertTrue(
-        refused(103, "configure", "patch", file(patch))
-            .contains("version 0.5, but the current version is 0.6"));
-    assertTrue(
-        refused(108, "configure", "patch", "--any-version", file(patch))
-            .contains("already exists"));
-    assertTrue(refused(65, "configure", "patch", file("primitive x")).contains("requires XML"));
-    assertTrue(refused(64, "configure", "patch", file("<cib/>")).contains("invalid patch"));
   }
 
   @Test
@@ -283,23 +245,5 @@ class ConfigureCommandTest extends LiveConnectionTest {
   void sendsLoadAsSingleCommandWithExpectedVersion() throws IOException {
     ok("configure", "load", file("primitive x lsb:x\nprimitive y lsb:y"));
     assertEquals("0.5", onlyCommand(Command.ChangeConfiguration.class).expected());
-  }
-
-  /** The file changes, deletes or adds an element that another client has also changed. */
-  @ParameterizedTest
-  @CsvSource({
-    "10.0.0.1, 10.0.0.2, resource param vip ip=10.0.0.3, vip-ip",
-    "10.0.0.1, 10.0.0.2, configure delete vip, vip",
-    "<primitive id=.apache.*/>, '', resource param apache port=81, apache",
-    "</resources>, <primitive id=\"x\" class=\"lsb\" type=\"x\"/>$0, configure primitive x Dummy, x"
-  })
-  void replaceWithBaseRejectsConflictingChange(
-      String pattern, String replacement, String concurrent, String id) throws IOException {
-    String edited = file(FakeCluster.DOCUMENT.replaceFirst(pattern, replacement));
-    ok(concurrent.split(" "));
-    String before = cluster.text();
-    String refusal = refused(103, "configure", "replace", edited, "--base", FakeCluster.DOCUMENT);
-    assertTrue(refusal.contains("id=\"" + id + "\""), refusal);
-    assertEquals(before, cluster.text());
   }
 }

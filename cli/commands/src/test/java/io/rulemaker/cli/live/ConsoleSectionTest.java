@@ -8,7 +8,6 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.ConsoleSettings.Account;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +34,8 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @Test
-  void eraseKeepsConsoleUsers() {
-    ok("configure", "erase", "--force");
+  void emptyConfigurationKeepsConsoleUsers() {
+    ok("configure", "replace", "<cib/>", "--force");
 
     assertFalse(section("resources").contains("vip"));
     assertEquals(CURRENT, settings());
@@ -52,40 +51,15 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"load", "load --sync", "load --merge", "replace"})
+  @ValueSource(strings = {"load", "replace"})
   void ignoresConsoleSectionInInputFile(String command) {
     String file = formerCib.replace("10.0.0.1", "10.0.0.2");
 
-    ok(
-        Stream.concat(Stream.of(("configure " + command).split(" ")), Stream.of(file))
-            .toArray(String[]::new));
+    ok("configure", command, file);
 
     assertEquals(CURRENT, settings());
     assertTrue(section("resources").contains("10.0.0.2"));
     assertTrue(errors.contains("Ignored the console section"), errors);
-  }
-
-  @Test
-  void replaceWithBaseIgnoresChangesToConsoleSection() {
-    ok("configure", "replace", formerCib, "--base", CibWriter.write(cluster.cib));
-
-    assertEquals(CURRENT, settings());
-    assertTrue(errors.contains("Ignored the console section"), errors);
-  }
-
-  @Test
-  void rejectsXmlFragmentThatChangesConsoleSection() {
-    String patch =
-        "<diff format='2'><change operation='delete' path='/cib/configuration/console/user"
-            + "[@id=&apos;console-user-alice&apos;]'/></diff>";
-
-    run("configure", "load", "--merge", "<nvpair id='console-token-alice' value='other'/>");
-    assertEquals(CURRENT, settings());
-    assertTrue(errors.contains("cannot change the console section"), errors);
-
-    run("configure", "patch", patch);
-    assertEquals(CURRENT, settings());
-    assertTrue(errors.contains("cannot change the console section"), errors);
   }
 
   @Test

@@ -66,14 +66,12 @@ class OneValidationTest extends LiveConnectionTest {
 
   @Test
   void rejectsDuplicateIdsEvenIfForced() throws IOException {
-    String base = write("base.xml", "<resources/>");
-    String edited =
-        write(
-            "new.xml",
-            "<resources><clone id='c'><primitive id='db' class='lsb' type='db'/></clone></resources>");
+    String twice =
+        "<clone id='c'><primitive id='a' class='lsb' type='a'><meta_attributes id='db'/></primitive>"
+            + "</clone>";
     String before = cluster.text();
 
-    String error = refused(78, "configure", "replace", "--force", "--base", base, edited);
+    String error = refused(78, "configure", "load", "--force", twice);
 
     assertTrue(error.contains("id 'db' is already used"), error);
     assertEquals(before, cluster.text());

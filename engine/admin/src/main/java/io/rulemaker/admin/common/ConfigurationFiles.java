@@ -22,9 +22,13 @@ import java.util.stream.Stream;
  * Configuration files and policy files that are loaded together.
  *
  * @param name describes the files in the configuration history
+ * @param hasDirectory whether some of the files were found by searching a directory
  */
 public record ConfigurationFiles(
-    String name, List<ConfigurationSource> sources, List<PolicySource> policies) {
+    String name,
+    List<ConfigurationSource> sources,
+    List<PolicySource> policies,
+    boolean hasDirectory) {
   private static final String FILE_NAMES = "[^.].*\\.(crm|crmsh|xml|drl)";
   private static final Pattern LINE = Pattern.compile("\\bline (\\d{1,9})");
 
@@ -46,7 +50,24 @@ public record ConfigurationFiles(
       }
     }
     String more = arguments.size() > 1 ? " and " + (arguments.size() - 1) + " more" : "";
-    return new ConfigurationFiles(names.get(0) + more, sources, policies);
+    boolean hasDirectory = arguments.stream().anyMatch(each -> new File(each).isDirectory());
+    return new ConfigurationFiles(names.get(0) + more, sources, policies, hasDirectory);
+  }
+
+  /** Returns the files that consist of one source. */
+  public static ConfigurationFiles of(ConfigurationSource source) {
+    return new ConfigurationFiles(source.name(), List.of(source), List.of(), false);
+  }
+
+  /**
+   * Returns whether the files specify the set of policies. A crmsh file, or a CIB from another
+   * program, cannot contain policies, so it does not show that they are unwanted.
+   */
+  public boolean declaresPolicies() {
+    return hasDirectory
+        || !policies.isEmpty()
+        || sources.stream()
+            .anyMatch(each -> !ConfiguredPolicies.in(each.configuration()).isEmpty());
   }
 
   /** Lists the files in a directory and its subdirectories, except hidden ones such as .git. */

@@ -1,12 +1,10 @@
 package io.rulemaker.admin.common;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.CrmshLoader;
@@ -51,18 +49,6 @@ public record ConfigurationSource(String name, String text) {
     } catch (CibException e) {
       throw INVALID_INPUT.exception(e);
     }
-  }
-
-  /**
-   * Returns the XML root element. If the text is not XML, fails with a message that names {@code
-   * requiredBy}, the option or command that requires XML.
-   */
-  public Element requireXml(String requiredBy, AdminException.Kind kind) {
-    Element root = xml();
-    if (root == null) {
-      throw new AdminException(kind, "Invalid input '%s': %s requires XML.", name, requiredBy);
-    }
-    return root;
   }
 
   /**
@@ -126,48 +112,9 @@ public record ConfigurationSource(String name, String text) {
     return configuration;
   }
 
-  /**
-   * Restricts the XML to one section.
-   *
-   * @param scope the name of a section, or {@code configuration} for all sections
-   * @return a source that contains nothing outside that section
-   */
-  public ConfigurationSource within(String scope) {
-    Element configuration = configuration();
-    if (configuration != null && scope.equals("configuration")) {
-      return this;
-    }
-    Element section = configuration == null ? null : configuration.child(scope);
-    if (section == null) {
-      throw INVALID_ARGUMENT.exception(
-          "'%s' contains nothing for the section '%s'. Specify the section that it belongs to.",
-          name, scope);
-    }
-    return isPart() ? this : new ConfigurationSource(name, CibWriter.write(section));
-  }
-
-  /**
-   * Describes what the XML covers: the whole configuration, one section or one element. Returns an
-   * empty string for crmsh statements.
-   */
-  public String describeScope() {
-    Element root = xml();
-    if (root == null) {
-      return "";
-    }
-    return isPart()
-        ? "<" + root.name() + (isSection() ? ">" : " id=" + root.id() + ">")
-        : "the whole configuration";
-  }
-
-  /** Returns whether the XML is one section of a configuration. */
-  public boolean isSection() {
-    return CibSchema.SECTIONS.contains(root());
-  }
-
   /** Returns whether the XML is a section or an element that belongs in one. */
   public boolean isPart() {
-    return isSection() || CrmshLoader.sectionOf(root()) != null;
+    return CibSchema.SECTIONS.contains(root()) || CrmshLoader.sectionOf(root()) != null;
   }
 
   private String root() {

@@ -32,42 +32,6 @@ public final class ConfigurationMerger {
             .collect(Collectors.toSet()));
   }
 
-  /**
-   * Overlays elements onto the existing elements with the same IDs. Attributes and children that
-   * are not mentioned are kept.
-   *
-   * @param target the configuration to modify
-   * @param given an element with an ID, or a wrapper that contains such elements
-   */
-  public static void overlayOnto(Element target, Element given) throws EditException {
-    if (given.id() == null) {
-      for (Element child : given.children()) {
-        overlayOnto(target, child);
-      }
-      return;
-    }
-    Element known = findExisting(target, target.getOrCreateChild("nodes"), given);
-    if (known == null || !known.is(given.name())) {
-      throw EditException.notFound("cannot update " + given + ": it does not exist");
-    }
-    overlay(known, given);
-  }
-
-  private static void overlay(Element known, Element given) {
-    given.forEachAttribute(known::set);
-    for (Element child : given.children()) {
-      Element existing =
-          child.id() == null
-              ? known.child(child.name())
-              : known.child(child.name(), "id", child.id());
-      if (existing == null) {
-        known.add(child.copy());
-      } else {
-        overlay(existing, child);
-      }
-    }
-  }
-
   private static void put(Element target, Element section, Element incoming) throws EditException {
     Element old = findExisting(target, section, incoming);
     if (old == null) {

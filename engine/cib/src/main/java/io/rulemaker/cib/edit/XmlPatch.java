@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 public final class XmlPatch {
   private static final Pattern STEP =
       Pattern.compile("/([^/\\[]+)(?:\\[(?:@id=['\"]([^'\"]*)['\"]|([1-9]\\d{0,7}))\\])?");
-  private static final String CONFIGURATION = "/cib/configuration";
   private static final String MISMATCH = "; the patch was created from a different configuration";
 
   private final Element patch;
@@ -35,42 +34,14 @@ public final class XmlPatch {
     this.patch = patch;
   }
 
-  /**
-   * Returns the CIB version that the patch was created from, as {@code A.E} ({@code admin_epoch}
-   * and {@code epoch}), or null if unknown.
-   */
-  public String source() {
-    Element version = patch.child("version");
-    Element source = version == null ? null : version.child("source");
-    return source == null ? null : source.get("admin_epoch", "0") + "." + source.get("epoch", "0");
-  }
-
-  /**
-   * Applies the changes within the configuration to a {@code <configuration>} element, in place.
-   * Fails if an element to delete is missing, or an element to create exists.
-   */
-  public void apply(Element configuration) throws EditException {
-    List<Element> changes =
-        patch.children("change").stream()
-            .filter(change -> (change.get("path", "") + "/").startsWith(CONFIGURATION + "/"))
-            .toList();
-    apply(changes, configuration, "/cib".length(), true);
-  }
-
   /** Applies all changes to a document, in place. The caller must validate the result. */
-  public void applyToDocument(Element document) throws EditException {
-    apply(patch.children("change"), document, 0, false);
-  }
-
-  /** Applies changes, ignoring the first {@code offset} characters of each change's path. */
-  private static void apply(List<Element> changes, Element root, int offset, boolean strict)
-      throws EditException {
+  public void applyToDocument(Element root) throws EditException {
     List<Placement> placements = new ArrayList<>();
-    for (Element change : changes) {
+    for (Element change : patch.children("change")) {
       String path = change.get("path", "");
       String operation = change.get("operation", "");
-      Element target = find(root, path.substring(offset), position(change));
-      if (target == null && (strict || !operation.equals("delete"))) {
+      Element target = find(root, path, position(change));
+      if (target == null && !operation.equals("delete")) {
         throw EditException.notFound("path '" + path + "' not found" + MISMATCH);
       }
       if (target == root && (operation.equals("move") || operation.equals("delete"))) {
@@ -79,10 +50,7 @@ public final class XmlPatch {
       }
       switch (operation) {
         case "delete" -> Optional.ofNullable(target).ifPresent(Element::detach);
-        case "create" -> {
-          Element created = created(change, target, strict);
-          placements.add(new Placement(target, created, position(change)));
-        }
+        case "create" -> placements.add(new Placement(target, created(change), position(change)));
         case "move" -> placements.add(new Placement(target.parent(), target, position(change)));
         case "modify" -> modify(target, change);
         default ->
@@ -93,18 +61,13 @@ public final class XmlPatch {
     place(placements);
   }
 
-  private static Element created(Element change, Element parent, boolean strict)
-      throws EditException {
+  private static Element created(Element change) throws EditException {
     String path = change.get("path");
     if (change.children().size() != 1) {
       throw new EditException(
           "invalid patch: the create operation at '" + path + "' must contain one element");
     }
-    Element created = change.children().get(0).copy();
-    if (strict && parent.child(created.name(), "id", created.id()) != null) {
-      throw EditException.exists(created + " already exists at '" + path + "'" + MISMATCH);
-    }
-    return created;
+    return change.children().get(0).copy();
   }
 
   private static void place(List<Placement> placements) {

@@ -42,15 +42,12 @@ class EditedOptionsTest extends CrmshTest {
   @Test
   void matchesNodeByIdWhenNameIsMissing() throws EditException {
     update("node 1: n1\nnode 2: n2");
-    ConfigurationMerger.overlayOnto(
-        configuration, new Element("node").set("id", "2").set("type", "remote"));
     ConfigurationMerger.into(
         configuration,
         read(
             "<configuration><nodes><node id='1' type='ping'/></nodes></configuration>",
             "configuration"));
     String nodes = xml("nodes");
-    assertTrue(nodes.contains("id=\"2\" uname=\"n2\" type=\"remote\""), nodes);
     assertTrue(nodes.contains("id=\"1\" type=\"ping\" uname=\"n1\""), nodes);
   }
 }

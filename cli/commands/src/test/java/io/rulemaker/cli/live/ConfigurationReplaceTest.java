@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code configure load --sync} on a cluster that adds its own entries to the configuration
- * on every change.
+ * Tests {@code configure replace} on a cluster that adds its own entries to the configuration on
+ * every change.
  */
-class ConfigurationSyncTest extends LiveConnectionTest {
+class ConfigurationReplaceTest extends LiveConnectionTest {
   @TempDir Path directory;
 
   @BeforeEach
@@ -43,27 +43,26 @@ class ConfigurationSyncTest extends LiveConnectionTest {
     Files.writeString(directory.resolve(name), text);
   }
 
-  private String[] sync(String... options) {
+  private String[] replace(String... options) {
     return Stream.concat(
-            Stream.of("configure", "load", "--sync", directory.toString()), Stream.of(options))
+            Stream.of("configure", "replace", directory.toString()), Stream.of(options))
         .toArray(String[]::new);
   }
 
   @Test
-  void syncAppliesConfigurationAndPoliciesAsOneIdempotentChange() throws IOException {
+  void appliesConfigurationAndPoliciesAsOneIdempotentChange() throws IOException {
     write("site.drl", "package site;\n");
-    ok(sync());
-    assertTrue(
-        output.matches("(?s).*\n-clone ms .*\\* Stop +apache.*single failure.*\nSynchronized.*"),
-        output);
+    ok(replace("--dry-run"));
+    assertTrue(output.matches("(?s).*\n-clone ms .*\\* Stop +apache.*single failure.*"), output);
     assertFalse(output.matches("(?s).*after: [^\n]*apache.*"), "a deleted service is no outage");
+    assertEquals("Replaced the configuration with " + directory + "\n", ok(replace()));
     onlyCommand(Command.ChangeConfiguration.class);
     assertTrue(section("policies").contains("site.drl"));
     assertEquals(List.of("db", "vip"), primitives());
 
     String applied = cluster.text();
-    assertTrue(ok(sync()).contains("Nothing to change"), output);
-    ok(sync("--check"));
+    assertTrue(ok(replace()).contains("Nothing to change"), output);
+    ok(replace("--check"));
     assertEquals(applied, cluster.text());
   }
 
@@ -77,22 +76,22 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   @Test
   void checkReportsDriftWithoutRepairingIt() throws IOException {
     write("site.drl", "package site;\n");
-    ok(sync());
+    ok(replace());
     ok("property", "set", "batch-limit=3");
     Files.delete(directory.resolve("site.drl"));
     String drifted = cluster.text();
 
-    refused(ExitCodes.PROBLEM_FOUND, sync("--check"));
+    refused(ExitCodes.PROBLEM_FOUND, replace("--check"));
     assertTrue(output.matches("(?s).*\n-[^\n]*batch-limit=3.*\n-policy site.drl\n.*"), output);
     assertEquals(drifted, cluster.text());
 
-    ok(sync());
+    ok(replace());
     assertFalse(cluster.text().contains("batch-limit") || cluster.text().contains("site.drl"));
   }
 
   @Test
   void executorsAndOptionOrderAreNotReportedAsDrift() throws IOException {
-    ok(sync());
+    ok(replace());
     ok(
         "configure",
         "load",
@@ -103,10 +102,10 @@ class ConfigurationSyncTest extends LiveConnectionTest {
         </configuration>""");
     ok("property", "set", "batch-limit=3");
     write("0.crm", "property batch-limit=3");
-    ok(sync("--check"));
+    ok(replace("--check"));
 
     String noResources = directory.resolve("0.crm").toString();
-    refused(ExitCodes.BAD_CONFIGURATION, "configure", "load", "--sync", noResources);
+    refused(ExitCodes.BAD_CONFIGURATION, "configure", "replace", noResources);
     assertTrue(errors.contains("remove all 2 resources"), errors);
   }
 
@@ -116,20 +115,21 @@ class ConfigurationSyncTest extends LiveConnectionTest {
     for (String form : List.of("crmsh", "xml")) {
       String file = other.resolve("saved." + form).toString();
       ok("configure", "save", form, file);
-      ok("configure", "load", "--sync", "--check", file);
+      ok("configure", "replace", "--check", file);
     }
   }
 
   @Test
-  void syncReportsEffectOnFaultTolerance() throws IOException {
+  void dryRunReportsEffectOnFaultTolerance() throws IOException {
     write("nodes.crm", "node 1: n1\nnode 2: n2\nnode 3: n3");
     cluster.begin(directory.resolve("nodes.crm"), cluster.members);
     write("fence.crm", "primitive f stonith:fence_x params pcmk_host_list=n1,n2,n3");
     write("a-groups.crm", "group web vip\nproperty stonith-enabled=true");
-    ok(sync());
+    ok(replace());
     write("pin.crm", "location no2 web -inf: n2\nlocation no3 web -inf: n3");
     String before = verdictOfSurvive();
-    String plan = ok(sync());
+    String plan = ok(replace("--dry-run"));
+    ok(replace());
     String after = verdictOfSurvive();
     assertNotEquals(before, after);
     assertTrue(plan.contains("  before: " + before + "\n  after:  " + after + "\n"), plan + after);
@@ -144,13 +144,32 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   void reportsInvalidFileByNameWithoutApplyingAnyChange() throws IOException {
     write("z.crm", "\ngroup g");
     assertTrue(
-        refused(ExitCodes.USAGE, sync()).contains("line 2 of " + directory.resolve("z.crm")),
+        refused(ExitCodes.USAGE, replace()).contains("line 2 of " + directory.resolve("z.crm")),
         errors);
     write("z.crm", "group web db");
-    assertTrue(refused(ExitCodes.EXISTS, sync()).matches("(?s).*z.crm.*a-groups.crm.*"), errors);
+    assertTrue(refused(ExitCodes.EXISTS, replace()).matches("(?s).*z.crm.*a-groups.crm.*"), errors);
     write("z.crm", "");
     write("bad.drl", "rule without end");
-    assertTrue(refused(ExitCodes.BAD_CONFIGURATION, sync()).contains("bad.drl"), errors);
+    assertTrue(refused(ExitCodes.BAD_CONFIGURATION, replace()).contains("bad.drl"), errors);
     assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void deletesOmittedPoliciesOnlyIfInputCanListThem(@TempDir Path other) throws IOException {
+    write("site.drl", "package site;\n");
+    ok(replace());
+    String crmsh = other.resolve("saved.crm").toString();
+    String xml = other.resolve("saved.xml").toString();
+    ok("configure", "save", "crmsh", crmsh);
+    ok("configure", "save", "xml", xml);
+    write("later.drl", "package later;\n");
+    ok(replace());
+
+    ok("configure", "replace", crmsh);
+    assertTrue(section("policies").contains("later.drl"));
+
+    ok("configure", "replace", xml);
+    assertFalse(section("policies").contains("later.drl"));
+    assertTrue(section("policies").contains("site.drl"));
   }
 }
