@@ -76,9 +76,8 @@ class JsonOutputTest {
       ticket (grant|revoke|standby|activate) = T
       recipe show = web
       recipe apply = web ip=10.0.0.9 name=w
-      policy (load|try|diff|check) = DIR/a.drl
+      policy (load|try|check) = DIR/a.drl
       policy remove = a.drl
-      policy rollback = 0.5
       explain = --live db
       simulate|verify|survive = --live
       """;

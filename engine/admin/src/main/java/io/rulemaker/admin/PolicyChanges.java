@@ -120,10 +120,9 @@ public final class PolicyChanges {
 
   /**
    * Restores the policies of a configuration version, or reverts the last policy change if the
-   * version is null. Skips client-side validation, so that a failing policy cannot block the
-   * rollback.
+   * version is null. Skips client-side validation, so that a failing policy cannot block the undo.
    */
-  public static Change rollback(String version) {
+  public static Change undo(String version) {
     return context -> {
       String target = version == null ? lastDifferingVersion(context) : version;
       List<PolicySource> restored =

@@ -42,9 +42,6 @@ public final class PolicyQueries {
    */
   public record PolicySummary(String name, int rules, List<String> changes, String disabled) {}
 
-  /** A configuration change that altered the policies, and the names of the resulting policies. */
-  public record PolicyRevision(HistoryQueries.Revision revision, List<String> policies) {}
-
   /**
    * Returns the policies in the configuration, followed by the disabled policies that the leader
    * loaded from local files.
@@ -86,25 +83,6 @@ public final class PolicyQueries {
   public List<PolicySource> sources(List<String> names) {
     caller.requireOperator();
     return PolicyChanges.select(ConfiguredPolicies.of(connection.state().cib()), names);
-  }
-
-  /** Returns the policy changes, newest first. */
-  public List<PolicyRevision> history() {
-    caller.requireOperator();
-    List<Reply.StoredVersion> versions = HistoryQueries.stored(connection);
-    List<PolicyRevision> changes = new ArrayList<>();
-    for (int i = 0; i < versions.size(); i++) {
-      Reply.StoredVersion version = versions.get(i);
-      List<PolicySource> earlier =
-          i + 1 < versions.size() ? versions.get(i + 1).policies() : List.of();
-      if (!version.policies().equals(earlier)) {
-        changes.add(
-            new PolicyRevision(
-                HistoryQueries.Revision.of(version),
-                version.policies().stream().map(PolicySource::file).toList()));
-      }
-    }
-    return changes;
   }
 
   /**

@@ -49,7 +49,7 @@ class OperatorCoverageTest {
               "MemberChanges.recover", "It polls in real time. BackupRestoreDrill sends Recover."),
           entry("PolicyChanges.load", COMPILES_POLICIES),
           entry("PolicyChanges.remove", COMPILES_POLICIES),
-          entry("PolicyChanges.rollback", COMPILES_POLICIES));
+          entry("PolicyChanges.undo", COMPILES_POLICIES));
 
   /** The commands that no simulated member receives in these runs, with the reason. */
   private static final Map<String, String> OMITTED_COMMANDS =

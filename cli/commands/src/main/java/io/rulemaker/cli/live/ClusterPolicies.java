@@ -6,14 +6,10 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
-import io.rulemaker.admin.common.TextDifference;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +27,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       description = {
         "Load policy files and activate them on all nodes at once. Replaces any policies with the"
             + " same file name.",
-        "With --dry-run, show the diff and what the cluster would do with these policies."
+        "Policies are part of the configuration, so 'configure history', 'configure diff' and"
+            + " 'configure undo' apply to them."
       })
   static void load(@Mixin ChangeSession session, @Mixin PolicyFiles files) {
     session.apply(PolicyChanges.load(files.read()));
@@ -60,69 +57,41 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   }
 
   @Command(
-      name = "list",
+      name = "show",
+      aliases = "list",
       description =
-          "List the cluster's custom policies. Shows which built-in rules each policy"
-              + " overrides and, for a disabled policy, why it failed.")
-  static void list(@Mixin LiveSession session) {
+          "List the cluster's custom policies, with the built-in rules that each overrides and, for"
+              + " a disabled policy, why it failed. Given a NAME, print the source instead.")
+  static void show(
+      @Mixin LiveSession session,
+      @Parameters(arity = "0..*", paramLabel = "NAME", description = "File names of the policies.")
+          List<String> names) {
     PolicyQueries queries = session.admin().policies();
+    if (names != null) {
+      session.output.list(queries.sources(names), source -> source.text().stripTrailing());
+      return;
+    }
     List<PolicyQueries.PolicySummary> policies = queries.list();
     session.output.show(
         policies,
-        () -> {
-          if (policies.isEmpty()) {
-            session.line("No custom policies.");
-          }
-          for (PolicyQueries.PolicySummary summary : policies) {
-            String unit = summary.rules() == 1 ? " rule" : " rules";
-            if (summary.disabled() == null) {
-              session.line(summary.name() + ": " + summary.rules() + unit);
-            } else {
-              session.line(summary.name() + ": DISABLED");
-              session.line("  " + summary.disabled());
-            }
-            summary.changes().forEach(change -> session.line("  " + change));
-          }
-        },
+        () -> print(session, policies),
         () -> ConfiguredPolicies.section(queries.sources(List.of())));
   }
 
-  @Command(name = "show", description = "Show the source of the named policies (default: all).")
-  static void show(
-      @Mixin LiveSession session,
-      @Parameters(
-              arity = "0..*",
-              paramLabel = "NAME",
-              description = "File names of the policies, as shown by 'policy list'.")
-          List<String> names) {
-    List<PolicySource> sources = session.admin().policies().sources(Arguments.orEmpty(names));
-    session.output.list(sources, source -> source.text().stripTrailing());
-  }
-
-  @Command(
-      name = "diff",
-      description = "Compare policy files with the cluster's policies of the same name.",
-      exitCodeList = {
-        "0:no differences",
-        "1:differences found",
-        LiveExitCodes.NOT_CONNECTED,
-        "105:file not found"
-      })
-  static int diff(@Mixin LiveSession session, @Mixin PolicyFiles files) {
-    Map<String, String> active = new HashMap<>();
-    for (PolicySource policy : session.admin().policies().sources(List.of())) {
-      active.put(policy.file(), policy.text());
+  private static void print(LiveSession session, List<PolicyQueries.PolicySummary> policies) {
+    if (policies.isEmpty()) {
+      session.line("No custom policies.");
     }
-    List<String> diffs = new ArrayList<>();
-    for (PolicySource file : files.read()) {
-      String name = file.file();
-      diffs.add(
-          TextDifference.between(
-              name + " (cluster)", active.getOrDefault(name, ""), name + " (file)", file.text()));
+    for (PolicyQueries.PolicySummary summary : policies) {
+      String unit = summary.rules() == 1 ? " rule" : " rules";
+      if (summary.disabled() == null) {
+        session.line(summary.name() + ": " + summary.rules() + unit);
+      } else {
+        session.line(summary.name() + ": DISABLED");
+        session.line("  " + summary.disabled());
+      }
+      summary.changes().forEach(change -> session.line("  " + change));
     }
-    diffs.removeIf(String::isEmpty);
-    ConfigureHistory.printDiff(session, String.join("\n", diffs));
-    return diffs.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   @Command(name = "remove", description = "Remove policies from all nodes at once.")
@@ -147,29 +116,6 @@ public final class ClusterPolicies extends ClusterChangeCommand {
               description = "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.enable(Arguments.orEmpty(names)));
-  }
-
-  @Command(name = "history", description = "List policy changes with their versions, newest first.")
-  static void history(@Mixin LiveSession session) {
-    session.output.list(
-        session.admin().policies().history(),
-        summary -> ConfigureHistory.line(summary.revision()) + ": " + summary.policies());
-  }
-
-  @Command(
-      name = "rollback",
-      description =
-          "Revert the last policy change, or restore the policies of an earlier version. The rest"
-              + " of the configuration is unchanged.")
-  static void rollback(
-      @Mixin ChangeSession session,
-      @Parameters(
-              arity = "0..1",
-              paramLabel = "VERSION",
-              description =
-                  "Version to restore, from 'policy history' (default: undo the last change).")
-          String version) {
-    session.apply(PolicyChanges.rollback(version));
   }
 
   static final class PolicyFiles {

@@ -3,11 +3,13 @@ package io.rulemaker.cli.live;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.HistoryQueries;
 import io.rulemaker.admin.OperatorChange;
+import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.common.TextDifference;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -20,14 +22,14 @@ public final class ConfigureHistory extends ClusterChangeCommand {
   @Command(
       name = "history",
       description =
-          "List configuration changes, newest first. Shows the version, time, description"
-              + " and author.")
+          "List the changes to the configuration and the policies, newest first. Shows the version,"
+              + " time, description and author.")
   static void history(@Mixin LiveSession session) {
     session.output.list(
         session.admin().history().versions(), ConfigureHistory::line, "history", "change");
   }
 
-  static String line(HistoryQueries.Revision revision) {
+  private static String line(HistoryQueries.Revision revision) {
     return "%s  %s  %s (%s)"
         .formatted(revision.version(), revision.written(), revision.what(), revision.origin());
   }
@@ -53,14 +55,9 @@ public final class ConfigureHistory extends ClusterChangeCommand {
     }
     String from = versions.get(0);
     String to = versions.size() < 2 ? history.versions().get(0).version() : versions.get(1);
-    printDiff(
-        session,
+    String diff =
         TextDifference.between(
-            "version " + from, history.text(from), "version " + to, history.text(to)));
-  }
-
-  /** Prints a unified diff, which is empty if there are no differences. */
-  static void printDiff(LiveSession session, String diff) {
+            "version " + from, history.text(from), "version " + to, history.text(to));
     session.output.show(Map.of("diff", diff), diff.lines().toList());
   }
 
@@ -72,13 +69,19 @@ public final class ConfigureHistory extends ClusterChangeCommand {
               + " the exit code is 103. Running 'undo' again reverts the undo.")
   static void undo(
       @Mixin ChangeSession session,
+      @Option(
+              names = "--policies",
+              description =
+                  "Revert the last policy change, or restore the policies of VERSION, and keep the"
+                      + " rest of the configuration. A failing policy cannot prevent this.")
+          boolean policies,
       @Parameters(
               arity = "0..1",
               paramLabel = "VERSION",
               description =
                   "Version to restore, from 'configure history' (default: revert the last change).")
           String version) {
-    session.apply(ConfigurationChanges.undo(version));
+    session.apply(policies ? PolicyChanges.undo(version) : ConfigurationChanges.undo(version));
   }
 
   @Command(

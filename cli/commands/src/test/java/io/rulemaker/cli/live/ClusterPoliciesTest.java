@@ -52,7 +52,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertEquals("No custom policies.\n", ok("policy", "list"));
     assertEquals("Loaded full.drl\n", ok("policy", "load", directory.toString()));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
-    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"));
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertEquals(
         NEVER_ON_N1, ok("policy", "show", "full.drl"), "an unrelated change must keep the policy");
@@ -89,7 +89,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     Path other =
         Files.writeString(directory.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
     ok("configure", "replace", "--force", other.toString());
-    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"));
   }
 
   @Test
@@ -182,14 +182,14 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void failingPolicyDoesNotBlockRollbackOrRemoval() throws IOException {
+  void failingPolicyDoesNotBlockUndoOrRemoval() throws IOException {
     loadFragilePolicy();
     Path other = Files.writeString(directory.resolve("other.drl"), NEVER_ON_N1);
     ok("policy", "load", other.toString());
     ok("configure", "primitive", "--force", "new", "ocf:heartbeat:Dummy", "meta", "weight=0");
     ok("policy", "remove", "other.drl");
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
-    ok("policy", "rollback");
+    ok("configure", "undo", "--policies");
     assertEquals("full.drl: 1 rule\nother.drl: 1 rule\n", ok("policy", "list"));
   }
 
@@ -209,25 +209,25 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void diffShowsChangedPolicyText() throws IOException {
+  void checkShowsChangedPolicyText() throws IOException {
     ok("policy", "load", file.toString());
-    assertEquals("", ok("policy", "diff", file.toString()));
+    ok("configure", "load", "--check", file.toString());
     Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
-    assertEquals(1, run("policy", "diff", file.toString()), errors);
+    assertEquals(1, run("configure", "load", "--check", file.toString()), errors);
     assertTrue(output.contains("n1 is slow"), output);
   }
 
   @Test
-  void rollbackRestoresOnlyPolicies() throws IOException {
+  void undoCanRestoreOnlyPolicies() throws IOException {
     ok("policy", "load", file.toString());
     Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
     ok("policy", "load", file.toString());
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
-    assertEquals(2, ok("policy", "history").lines().count(), output);
-    ok("policy", "rollback");
-    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    assertEquals(2, ok("configure", "history").split("Loaded full.drl", -1).length - 1, output);
+    ok("configure", "undo", "--policies");
+    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"));
     assertTrue(section("resources").contains("id=\"new\""));
-    ok("policy", "rollback", "0.5");
+    ok("configure", "undo", "--policies", "0.5");
     assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 

@@ -145,7 +145,7 @@ class FailingPolicyTest {
     assertTrue(run("status").contains("make it writable only by root"));
     assertFalse(isRunning("job") || isRunning("batch"), node::logged);
 
-    run("policy", "rollback");
+    run("configure", "undo", "--policies");
     await("the ban is lifted", state -> isRunning("job"));
     Files.setPosixFilePermissions(localFile, PosixFilePermissions.fromString("rw-r--r--"));
     awaitDisabled();

@@ -189,7 +189,7 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
   private void policies() {
     add("/policies/load", Policies.class, in -> PolicyChanges.load(in.sources()));
     add("/policies/remove", Names.class, in -> PolicyChanges.remove(in.names));
-    add("/policies/rollback", Version.class, in -> PolicyChanges.rollback(in.version));
+    add("/policies/undo", Version.class, in -> PolicyChanges.undo(in.version));
   }
 
   private <T> void add(String path, Class<T> body, Function<T, Change> factory) {

@@ -30,7 +30,8 @@ public record DisabledPolicy(String file, String digest, boolean local, String r
     String change =
         local
             ? "Correct or delete the file"
-            : "Load a corrected file, run 'rulemaker policy rollback' or 'rulemaker policy remove "
+            : "Load a corrected file, run 'rulemaker configure undo --policies' or 'rulemaker"
+                + " policy remove "
                 + file
                 + "'";
     return change + ", or fix the cause and run 'rulemaker policy enable " + file + "'.";

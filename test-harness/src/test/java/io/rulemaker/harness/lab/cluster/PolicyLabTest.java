@@ -69,7 +69,11 @@ class PolicyLabTest {
     for (String host : hosts) {
       cluster.await(
           host + " has the policy that bans " + banned,
-          () -> cluster.command(host, "policy", "show").equals(BAN_POLICY.formatted(banned)));
+          () ->
+              cluster.command(host, "policy", "list").contains("site.drl")
+                  && cluster
+                      .command(host, "policy", "show", "site.drl")
+                      .equals(BAN_POLICY.formatted(banned)));
     }
   }
 
@@ -89,7 +93,7 @@ class PolicyLabTest {
 
     load(two, two);
     awaitRunningOn(one, one, two);
-    cluster.command(two, "policy", "rollback", "--wait");
+    cluster.command(two, "configure", "undo", "--policies", "--wait");
     awaitRunningOn(two, one, two);
 
     assertRejectingMemberIsReported(leader, one, two);
