@@ -23,7 +23,7 @@ final class CommandOverview {
         report, record       Collect diagnostic data; record events for replay
       Operate resources and nodes:
         resource             Start, stop, move and clean up resources
-        node, attribute      Set standby or maintenance; show or set node attributes
+        node                 Set standby or maintenance; show or set node attributes
         fence                Fence a node, or check fence devices and history
         ticket               Grant and revoke tickets
       Configure the cluster:

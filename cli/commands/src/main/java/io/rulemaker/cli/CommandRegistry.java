@@ -2,7 +2,6 @@ package io.rulemaker.cli;
 
 import io.rulemaker.cli.cluster.ClusterCommand;
 import io.rulemaker.cli.live.AgentsCommand;
-import io.rulemaker.cli.live.AttributeCommand;
 import io.rulemaker.cli.live.ClusterPolicies;
 import io.rulemaker.cli.live.ConfigureCommand;
 import io.rulemaker.cli.live.ConfigureHistory;
@@ -44,7 +43,6 @@ final class CommandRegistry {
           "resource",
           "node",
           "property",
-          "attribute",
           "configure",
           "fence",
           "incident",
@@ -141,7 +139,6 @@ final class CommandRegistry {
   private static List<Class<?>> classes(String name) {
     return switch (name) {
       case "agent" -> List.of(AgentsCommand.class);
-      case "attribute" -> List.of(AttributeCommand.class);
       case "cluster" -> List.of(ClusterCommand.class, MemberCommands.class);
       case "compare" -> List.of(CompareCommand.class);
       case "completion" -> List.of(CompletionCommand.class);

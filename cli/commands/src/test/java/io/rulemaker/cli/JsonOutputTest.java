@@ -33,38 +33,35 @@ import picocli.CommandLine.Model.CommandSpec;
 @Tag("system")
 class JsonOutputTest {
   private static final String GROUPS =
-      "(status|resource|node|property|attribute|configure|fence|incident|integration|ticket|agent"
+      "(status|resource|node|property|configure|fence|incident|integration|ticket|agent"
           + "|recipe|quorum|policy|simulate|explain|verify|survive)( .*)?";
 
   /** The commands that need a host, a terminal, installed agents or a network. */
   private static final String NEEDS_MORE =
-      "node (run|action|output)|configure edit|fence check|integration test|agent info"
+      "node (run|action|output)|configure edit|fence check|integration test"
           + "|policy (test|trace)";
 
   /** The arguments of the commands that require some, by a pattern of their names. */
   private static final String ARGUMENTS =
       """
-      resource (where|show|start|stop|manage|unmanage|restart|clear|refresh|move|ban) = web
-      resource (promote|demote) = ms
-      resource (param|meta|utilization) = db a=1
-      node (standby|online|maintenance|ready|fence)|fence node = n2
-      node (attribute|utilization) = n2 a=1
-      node delete|fence confirm = n4 --force
-      attribute = a=1
+      resource (where|start|stop|manage|unmanage|restart|clear|refresh|move|ban) = web
+      resource (param|meta) = db a=1
+      node (standby|online|maintenance|ready)|fence node = n2
+      node attribute = n2 a=1
+      fence confirm = n4 --force
       property set = batch-limit=1
       property unset = cluster-name
       configure (load|replace) = DIR/a.crm
       configure save = crmsh -
       configure delete = db
       configure rename = db other --force
-      configure set = vip.ip 10.0.0.2
       configure (primitive|rsc_template) = x lsb:x
       configure (group|clone|ms|master|tag) = x db
       configure bundle = x docker image=i
       configure location = x db 1: n1
       configure (colocation|order) = x inf: db web
       configure rsc_ticket = x U: db
-      configure (property|rsc_defaults|op_defaults) = a=1
+      configure (rsc_defaults|op_defaults) = a=1
       configure (node|user|acl_target|acl_group) = x
       configure monitor = db 10s
       configure fencing_topology = n1: db --force
@@ -72,9 +69,9 @@ class JsonOutputTest {
       configure role = x read xpath:/cib
       configure xml = <tag id='x'><obj_ref id='db'/></tag>
       integration add = other webhook url=https://localhost/
-      integration remove = hook
       ticket (grant|revoke|standby|activate) = T
       recipe show = web
+      agent show = lsb
       recipe apply = web ip=10.0.0.9 name=w
       policy (load|try|check) = DIR/a.drl
       policy remove = a.drl
@@ -93,7 +90,6 @@ class JsonOutputTest {
     json("integration add hook webhook url=https://localhost/");
     json("policy load DIR/a.drl");
     assertEquals("a.drl", json("policy list").at("/0/name").asText());
-    assertTrue(json("agent classes").at("/1/providers").isArray());
 
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     CommandFactory factory = new CommandFactory(new Console(nowhere, nowhere), member -> null);

@@ -3,7 +3,6 @@ package io.rulemaker.admin;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -11,16 +10,10 @@ import io.rulemaker.admin.status.LinkStatus;
 import io.rulemaker.admin.status.QuorumStatus;
 import io.rulemaker.admin.status.StatusJson;
 import io.rulemaker.admin.status.TicketState;
-import io.rulemaker.cib.CibVersion;
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.scheduler.status.FailCounts;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +58,6 @@ public final class ClusterQueries {
 
   /** Whether a resource is fully active on a node and has not failed. */
   public record ResourcePresence(String resource, String node, boolean running) {}
-
-  /** The fail count of a primitive on each node where it has failed, formatted as a score. */
-  public record ResourceFailures(String resource, Map<String, String> nodes) {}
 
   public ResourceList resources() {
     Cluster cluster = observe();
@@ -118,31 +108,6 @@ public final class ClusterQueries {
   }
 
   /**
-   * Returns the fail counts of a resource on a node. A null ID selects all resources, and a null
-   * node selects all nodes.
-   */
-  public List<ResourceFailures> failCounts(String id, String node) {
-    Cluster cluster = observe();
-    List<ResourceFailures> failures = new ArrayList<>();
-    for (Resource resource :
-        id == null ? cluster.resources : List.of(ActiveNodes.require(cluster, id))) {
-      for (Primitive primitive : resource.primitives()) {
-        Map<String, String> counts = new LinkedHashMap<>();
-        for (Node candidate : cluster.nodes) {
-          int count = FailCounts.of(cluster, primitive, candidate, false, false);
-          if (count > 0 && (node == null || node.equals(candidate.name))) {
-            counts.put(candidate.name, Score.text(count));
-          }
-        }
-        if (!counts.isEmpty()) {
-          failures.add(new ResourceFailures(primitive.id, counts));
-        }
-      }
-    }
-    return failures;
-  }
-
-  /**
    * Returns the recent fencing operations that targeted a node, or all recent operations if the
    * node is null.
    */
@@ -150,12 +115,6 @@ public final class ClusterQueries {
     return connection.state().fencings().stream()
         .filter(fencing -> node == null || node.equals(fencing.target()))
         .toList();
-  }
-
-  /** Waits until the cluster has no pending actions, and returns the CIB version at that point. */
-  public CibVersion awaitIdle(int timeoutSeconds) {
-    CibVersion version = CibVersion.of(connection.state().cib());
-    return CibVersion.of(ConvergenceWaiter.await(connection, version, timeoutSeconds).cib());
   }
 
   private Cluster observe() {

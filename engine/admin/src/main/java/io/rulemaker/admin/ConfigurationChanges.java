@@ -1,13 +1,11 @@
 package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.ActiveNodes;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
@@ -62,13 +60,16 @@ public final class ConfigurationChanges {
         });
   }
 
-  /** Deletes objects, and the constraints that are left without resources. */
+  /** Deletes objects or nodes, and the constraints that are left without resources. */
   public static Change delete(List<String> ids) {
     return Change.edit(
         (edit, state) -> {
           for (String id : ids) {
-            NodeChanges.rejectMember(state, id);
-            edit.delete(id);
+            if (edit.tree().find(id) == null && edit.tree().findNode(id) != null) {
+              NodeChanges.delete(edit, state, id);
+            } else {
+              edit.delete(id);
+            }
           }
           return "Deleted " + String.join(", ", ids);
         });
@@ -93,15 +94,6 @@ public final class ConfigurationChanges {
               edit.rename(id, newId);
               return "Renamed " + id + " to " + newId;
             });
-  }
-
-  /** Changes an existing value, addressed as {@code ID.[OPERATION.]NAME}. */
-  public static Change set(String path, String value) {
-    return Change.edit(
-        (edit, state) -> {
-          edit.value(path, value);
-          return "Updated " + path;
-        });
   }
 
   /**
@@ -172,19 +164,5 @@ public final class ConfigurationChanges {
           integration.putInto(edit.result());
           return "Configured integration " + id;
         });
-  }
-
-  public static Change removeIntegration(String id) {
-    return Change.edit(
-        (edit, state) -> {
-          if (!Integration.remove(edit.result(), id)) {
-            throw unknownIntegration(id);
-          }
-          return "Removed integration " + id;
-        });
-  }
-
-  static AdminException unknownIntegration(String id) {
-    return NOT_FOUND.exception("Integration '%s' not found. See 'rulemaker integration list'.", id);
   }
 }

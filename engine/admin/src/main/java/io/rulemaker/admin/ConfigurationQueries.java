@@ -2,8 +2,6 @@ package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
-import io.rulemaker.admin.agent.AgentCheck;
-import io.rulemaker.admin.analysis.ConfigurationReview;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.admin.common.TransientAttributes;
@@ -13,13 +11,10 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
-import io.rulemaker.membership.Reply;
-import io.rulemaker.scheduler.model.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /** Queries for the active configuration. */
@@ -54,33 +49,21 @@ public final class ConfigurationQueries {
     return new ConfigurationView(secrets.redacted(shown), List.of());
   }
 
-  /** Returns the element that defines a resource. */
-  public Element resource(String id) {
-    return ValueSet.PARAMETERS.owner(cib(), id);
-  }
-
   /**
    * Returns the name-value pairs of a resource or node, such as its parameters.
    *
-   * @param owner the resource or node; null for the contacted member
+   * @param owner the resource or node
    * @param names the names to look up, each of which must be set; empty to return all pairs
    */
   public Map<String, String> values(ValueSet set, String owner, List<String> names) {
-    Reply.State state = connection.state();
-    String id = Objects.requireNonNullElse(owner, state.node());
-    return pick(set.read(state.cib(), id), names, set.label() + " of '" + id + "'");
+    return pick(set.read(cib(), owner), names, set.label() + " of '" + owner + "'");
   }
 
-  /**
-   * Returns the named transient attributes of a node, or all of them if the list is empty. A null
-   * node means the contacted member.
-   */
+  /** Returns the named transient attributes of a node, or all of them if the list is empty. */
   public Map<String, String> transientAttributes(String node, List<String> names) {
-    Reply.State state = connection.state();
-    String name = Objects.requireNonNullElse(node, state.node());
-    Cibs.requireNode(state.cib(), name);
-    return pick(
-        TransientAttributes.of(state.cib(), name), names, "transient attributes of '" + name + "'");
+    Element cib = cib();
+    Cibs.requireNode(cib, node);
+    return pick(TransientAttributes.of(cib, node), names, "transient attributes of '" + node + "'");
   }
 
   /** Returns the named cluster properties, or all of them if the list is empty. */
@@ -102,17 +85,6 @@ public final class ConfigurationQueries {
       picked.put(name, all.get(name));
     }
     return picked;
-  }
-
-  /** Validates the configuration, and its use of agents if the member is on this machine. */
-  public List<Problem> verify() {
-    Element cib = Cibs.upgraded(cib());
-    List<Problem> problems = ConfigurationReview.problems(cib);
-    if (connection.isOnThisMachine()) {
-      List<Problem> found = AgentCheck.review(cib, problems::add);
-      problems.addAll(found);
-    }
-    return problems;
   }
 
   public List<IntegrationState> integrations() {
@@ -142,7 +114,10 @@ public final class ConfigurationQueries {
     return Integration.of(cib()).stream()
         .filter(each -> each.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> ConfigurationChanges.unknownIntegration(id));
+        .orElseThrow(
+            () ->
+                NOT_FOUND.exception(
+                    "Integration '%s' not found. See 'rulemaker integration list'.", id));
   }
 
   private static Map<String, String> redacted(Integration integration) {

@@ -8,6 +8,8 @@ import io.rulemaker.admin.change.ExpectedState;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
@@ -16,7 +18,6 @@ import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /** Changes to the state of nodes. */
@@ -74,29 +75,29 @@ public final class NodeChanges {
     return Change.edit(
         (edit, state) -> {
           for (String node : nodes) {
-            rejectMember(state, node);
-            rejectOnlineExecutor(state, node);
-            edit.deleteNode(node);
+            delete(edit, state, node);
           }
           return "Deleted " + String.join(", ", nodes);
         });
   }
 
+  static void delete(ConfigurationEdit edit, Reply.State state, String node) throws EditException {
+    rejectMember(state, node);
+    rejectOnlineExecutor(state, node);
+    edit.deleteNode(node);
+  }
+
   /**
    * Sets attributes that last until a node leaves the cluster, and removes each attribute whose
    * value is null.
-   *
-   * @param node the node; null for the contacted member
    */
   public static Change setTransientAttributes(String node, Map<String, String> values) {
     return context -> {
-      Reply.State state = context.state();
-      String target = Objects.requireNonNullElse(node, state.node());
-      Cibs.requireNode(state.cib(), target);
+      Cibs.requireNode(context.state().cib(), node);
       values.forEach(
           (name, value) -> {
             String step = value == null ? "Unset " + name : "Set " + name + "=" + value;
-            setTransient(context, target, name, value, step + " on " + target);
+            setTransient(context, node, name, value, step + " on " + node);
           });
     };
   }
@@ -112,7 +113,7 @@ public final class NodeChanges {
    * Fails if the node is a connected member. Deleting such a node would have no effect, because the
    * cluster would immediately add it again.
    */
-  static void rejectMember(Reply.State state, String node) {
+  private static void rejectMember(Reply.State state, String node) {
     if (state.members().contains(node)) {
       throw INVALID_ARGUMENT.exception(
           "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on"

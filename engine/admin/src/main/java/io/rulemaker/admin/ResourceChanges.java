@@ -52,14 +52,6 @@ public final class ResourceChanges {
     return request(ids, TARGET_ROLE, "Stopped", null, "Requested stop of ");
   }
 
-  public static Change promote(String id) {
-    return request(List.of(id), TARGET_ROLE, "Promoted", null, "Requested promotion of ");
-  }
-
-  public static Change demote(String id) {
-    return request(List.of(id), TARGET_ROLE, "Unpromoted", null, "Requested demotion of ");
-  }
-
   public static Change manage(List<String> ids) {
     return request(ids, IS_MANAGED, null, "true", "Resumed managing ");
   }

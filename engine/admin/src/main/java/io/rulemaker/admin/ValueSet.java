@@ -11,7 +11,6 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** A set of name-value pairs that a node or resource has in the configuration. */
 public enum ValueSet {
@@ -38,19 +37,18 @@ public enum ValueSet {
   /**
    * Sets name-value pairs. A null value removes the pair.
    *
-   * @param owner the resource or node; null for the contacted member
+   * @param owner the resource or node
    */
   public Change set(String owner, Map<String, String> values) {
     return Change.edit(
         (edit, state) -> {
-          String id = Objects.requireNonNullElse(owner, state.node());
           for (Map.Entry<String, String> value : values.entrySet()) {
-            setter.set(edit, id, value.getKey(), value.getValue());
+            setter.set(edit, owner, value.getKey(), value.getValue());
           }
           // Omit parameter values: they may be passwords, and viewers can read the description.
           String details =
               this == PARAMETERS ? String.join(", ", values.keySet()) : describe(values);
-          return "Updated the " + label + " of " + id + ": " + details;
+          return "Updated the " + label + " of " + owner + ": " + details;
         });
   }
 
@@ -70,7 +68,7 @@ public enum ValueSet {
     return NameValueBlocks.all(owner(cib, id), block);
   }
 
-  Element owner(Element cib, String id) {
+  private Element owner(Element cib, String id) {
     ConfigurationTree tree = new ConfigurationEdit(cib).tree();
     try {
       return this == NODE_ATTRIBUTES || this == NODE_UTILIZATION

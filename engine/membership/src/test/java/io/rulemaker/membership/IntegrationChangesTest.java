@@ -57,7 +57,12 @@ class IntegrationChangesTest {
 
     assertTrue(change("operator", pager(Map.of("url", NEW))).isRefused(Reply.Kind.DENIED));
     assertTrue(
-        change("operator", configuration -> Integration.remove(configuration, "pager"))
+        change(
+                "operator",
+                configuration ->
+                    configuration
+                        .child(Integration.SECTION)
+                        .removeChildren(each -> "pager".equals(each.id())))
             .isRefused(Reply.Kind.DENIED));
     assertInstanceOf(
         Reply.Done.class,

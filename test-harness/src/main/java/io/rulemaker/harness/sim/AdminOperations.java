@@ -177,12 +177,10 @@ final class AdminOperations {
     define("ResourceChanges.stop", 2, t -> ResourceChanges.stop(t.resources()), start);
     define("ResourceChanges.restart", 1, t -> ResourceChanges.restart(t.resource(), null));
     define(
-        "ResourceChanges.demote",
+        "ValueSet.set demotion",
         3,
-        t -> t.promotable() == null ? null : ResourceChanges.demote(t.promotable()),
-        followUp(
-            "ResourceChanges.promote",
-            t -> t.promotable() == null ? null : ResourceChanges.promote(t.promotable())));
+        t -> requestRole(t, "Unpromoted"),
+        followUp("ValueSet.set promotion", t -> requestRole(t, "Promoted")));
     define(
         "ResourceChanges.move promoted role",
         3,
@@ -230,12 +228,7 @@ final class AdminOperations {
   }
 
   private static void defineConfigurationOperations() {
-    define(
-        "ConfigurationChanges.set",
-        1,
-        t ->
-            ConfigurationChanges.set(
-                t.service() + ".monitor.interval", t.random().between(5, 9) + "s"));
+    define("DocumentChanges.load monitor interval", 1, AdminOperations::changeInterval);
     define(
         "ConfigurationChanges.applyRecipe",
         1,
@@ -285,8 +278,8 @@ final class AdminOperations {
             ConfigurationChanges.addIntegration(
                 "log", "syslog", false, entry("server", "192.0.2.2:514")),
         followUp(
-            "ConfigurationChanges.removeIntegration",
-            t -> ConfigurationChanges.removeIntegration("log")));
+            "ConfigurationChanges.delete integration",
+            t -> ConfigurationChanges.delete(List.of("log"))));
     define(
         "ConsoleChanges.enable",
         1,
@@ -346,6 +339,23 @@ final class AdminOperations {
 
   private static Change load(Element object) {
     return DocumentChanges.load(ConfigurationFiles.of(source(object)));
+  }
+
+  private static Change requestRole(Targets t, String role) {
+    String clone = t.promotable();
+    return clone == null ? null : ValueSet.META_ATTRIBUTES.set(clone, entry("target-role", role));
+  }
+
+  private static Change changeInterval(Targets t) {
+    String interval = t.random().between(5, 9) + "s";
+    Element primitive = t.primitive();
+    Element operations = primitive == null ? null : primitive.child("operations");
+    Element monitor = operations == null ? null : operations.child("op", "name", "monitor");
+    if (monitor == null) {
+      return null;
+    }
+    monitor.set("interval", interval);
+    return load(primitive);
   }
 
   private static Change retype(Targets t) {

@@ -14,9 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,121 +27,77 @@ import picocli.CommandLine.ScopeType;
     exitCodeList = {LiveExitCodes.DONE, LiveExitCodes.USAGE, LiveExitCodes.NO_SUCH_THING})
 public final class AgentsCommand {
 
-  @Command(name = "classes", description = "List the agent classes and OCF providers.")
-  void classes(@Mixin Output output) {
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      output.list(
-          InstalledAgents.STANDARDS.stream()
-              .map(
-                  name -> new AgentClass(name, name.equals("ocf") ? agents.providers() : List.of()))
-              .toList(),
-          AgentClass::line);
-    }
-  }
-
-  /** An agent class. Only {@code ocf} has providers. */
-  record AgentClass(String name, List<String> providers) {
-    String line() {
-      return providers.isEmpty() ? name : name + " / " + String.join(" ", providers);
-    }
-  }
-
   @Command(
-      name = "providers",
-      description = "List all OCF providers, or those that provide a given agent.")
-  void providers(
-      @Mixin Output output,
-      @Parameters(
-              arity = "0..1",
-              paramLabel = "AGENT",
-              description = "OCF agent whose providers to list, such as IPaddr2.")
-          String type) {
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      output.list(
-          agents.providers().stream()
-              .filter(each -> type == null || agents.list("ocf", each).contains(type))
-              .toList());
-    }
-  }
-
-  @Command(
-      name = "list",
+      name = "show",
+      aliases = {"list", "info"},
       description =
-          "List the agents of a class (ocf, lsb, systemd, stonith), or the OCF agents whose name"
-              + " contains the given text.")
-  void list(
+          "List the installed agents. Given the name of one agent, show its description, parameters"
+              + " and defaults instead.")
+  void show(
       @Mixin Output output,
       @Parameters(
-              index = "0",
               arity = "0..1",
-              paramLabel = "CLASS[:PROVIDER]",
+              paramLabel = "NAME",
+              defaultValue = "ocf",
               description =
-                  "Agent class to list, or text to search for in OCF agent names (default: ocf).")
-          String named,
-      @Parameters(
-              index = "1",
-              arity = "0..1",
-              paramLabel = "PROVIDER",
-              description = "List only the agents of this OCF provider, such as heartbeat.")
-          String of) {
-    String[] parts = (named == null ? "ocf" : named).split(":", 2);
-    String provider = parts.length > 1 ? parts[1] : of;
+                  "Class to list (ocf, lsb, service, systemd or stonith), ocf:PROVIDER, an agent"
+                      + " such as ocf:heartbeat:IPaddr2, or text to search for in the names of OCF"
+                      + " agents (default: ${DEFAULT-VALUE}).")
+          String name) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      if (InstalledAgents.STANDARDS.contains(parts[0])) {
-        boolean allProviders = provider == null && parts[0].equals("ocf");
-        Set<String> names = new TreeSet<>();
-        for (String each :
-            allProviders ? agents.providers() : List.of(Objects.toString(provider, ""))) {
-          names.addAll(agents.list(parts[0], each));
-        }
-        output.list(List.copyOf(names));
-        return;
+      if (InstalledAgents.STANDARDS.contains(name)) {
+        output.list(list(agents, name));
+      } else if (name.matches("ocf:[^:]+")) {
+        output.list(search(agents, name + ":"));
+      } else if (!name.contains(":") && agents.lacks(parse(name))) {
+        output.list(search(agents, name));
+      } else {
+        describe(output, agents, parse(name));
       }
-      List<String> found = find(agents, parts[0]);
-      if (found.isEmpty()) {
-        throw INVALID_ARGUMENT.exception(
-            "No agent class or OCF agent matches '%s'. The classes are %s.",
-            parts[0], InstalledAgents.STANDARDS);
-      }
-      output.list(found);
+    } catch (MetadataException e) {
+      throw INVALID_INPUT.exception(e);
     }
   }
 
-  /** Returns the OCF agents whose name contains the text. */
-  private static List<String> find(InstalledAgents agents, String text) {
-    List<String> found = new ArrayList<>();
-    for (String provider : agents.providers()) {
-      agents.list("ocf", provider).stream()
-          .filter(name -> name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)))
-          .forEach(name -> found.add("ocf:" + provider + ":" + name));
+  /** Returns the full names of the agents of a class. */
+  private static List<String> list(InstalledAgents agents, String standard) {
+    List<String> names = new ArrayList<>();
+    if (standard.equals("ocf")) {
+      for (String provider : agents.providers()) {
+        agents.list(standard, provider).forEach(type -> names.add("ocf:" + provider + ":" + type));
+      }
+    } else {
+      agents.list(standard, "").forEach(type -> names.add(standard + ":" + type));
+    }
+    return names.stream().sorted().toList();
+  }
+
+  /** Returns the OCF agents whose full name contains the text, and fails if there are none. */
+  private static List<String> search(InstalledAgents agents, String text) {
+    String wanted = text.toLowerCase(Locale.ROOT);
+    List<String> found =
+        list(agents, "ocf").stream()
+            .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
+            .toList();
+    if (found.isEmpty()) {
+      throw NOT_FOUND.exception(
+          "No agent on this machine matches '%s'. See 'rulemaker agent list CLASS'; the classes are"
+              + " %s.",
+          text, InstalledAgents.STANDARDS);
     }
     return found;
   }
 
-  @Command(
-      name = "info",
-      aliases = {"meta", "describe"},
-      description = "Show an agent's description, parameters and defaults.")
-  void info(
-      @Mixin Output output,
-      @Parameters(
-              paramLabel = "AGENT",
-              description = "Agent to describe, such as ocf:heartbeat:IPaddr2.")
-          String name) {
-    AgentId agent = parse(name);
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      if (agents.lacks(agent)) {
-        throw NOT_FOUND.exception(
-            "Agent '%s' is not installed on this machine. See 'rulemaker agent list'.", agent);
-      }
-      if (!agents.hasParameterMetadata(agent)) {
-        output.show(Map.of("parameters", List.of()), agent + " takes no parameters");
-        return;
-      }
+  private static void describe(Output output, InstalledAgents agents, AgentId agent)
+      throws MetadataException {
+    if (agents.lacks(agent)) {
+      throw NOT_FOUND.exception(
+          "Agent '%s' is not installed on this machine. See 'rulemaker agent list'.", agent);
+    } else if (agents.hasParameterMetadata(agent)) {
       AgentMetadata metadata = agents.metadata(agent);
       output.show(metadata, () -> print(output.console, agent, metadata));
-    } catch (MetadataException e) {
-      throw INVALID_INPUT.exception(e);
+    } else {
+      output.show(Map.of("parameters", List.of()), agent + " takes no parameters");
     }
   }
 

@@ -13,7 +13,6 @@ import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ConfigurationFiles;
 import io.rulemaker.admin.common.ConfigurationSource;
-import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
@@ -21,8 +20,6 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.scheduler.model.Problem;
-import io.rulemaker.scheduler.model.Problem.Severity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -173,21 +170,6 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       Path saved = Editor.keep(edited.text(), suffix);
       throw e.kind().exception(e, "%s Your text is saved in %s", e.getMessage(), saved);
     }
-  }
-
-  @Command(
-      name = "verify",
-      description = "Validate the active configuration; exit with 1 if it has errors.")
-  static int verify(@Mixin LiveSession session) {
-    List<Problem> problems = session.admin().configuration().verify();
-    ConfigurationVerifier.notes(Cibs.upgraded(session.admin().state().cib()))
-        .forEach(session.output::progress);
-    session.output.list(problems, Problem::toString);
-    if (problems.isEmpty()) {
-      session.output.progress("The configuration is valid.");
-    }
-    boolean errors = problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR);
-    return errors ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
   /** The arguments that {@code load} and {@code replace} share. */

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The {@code configure} subcommands that delete, rename or change objects given by ID. */
+/** The {@code configure} subcommands that delete or rename objects given by ID. */
 @Command(name = "configure")
 public final class ConfigureIds extends ClusterChangeCommand {
 
@@ -20,7 +20,9 @@ public final class ConfigureIds extends ClusterChangeCommand {
       @Parameters(
               arity = "1..*",
               paramLabel = "ID",
-              description = "IDs of the resources, constraints or other objects to delete.")
+              description =
+                  "IDs of the resources, constraints, integrations or other objects, or names"
+                      + " of nodes. To remove a member, use 'cluster remove' instead.")
           List<String> ids) {
     session.apply(ConfigurationChanges.delete(ids));
   }
@@ -39,22 +41,5 @@ public final class ConfigureIds extends ClusterChangeCommand {
       @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID of the object.")
           String newId) {
     session.apply(ConfigurationChanges.rename(id, newId));
-  }
-
-  @Command(
-      name = "set",
-      description =
-          "Change an existing setting of a resource or operation, as in 'set vip.monitor.interval"
-              + " 20s'.")
-  static void set(
-      @Mixin ChangeSession session,
-      @Parameters(
-              index = "0",
-              paramLabel = "ID.[OPERATION.]NAME",
-              description = "Setting to change, such as vip.ip or vip.monitor.interval.")
-          String path,
-      @Parameters(index = "1", paramLabel = "VALUE", description = "New value of the setting.")
-          String value) {
-    session.apply(ConfigurationChanges.set(path, value));
   }
 }

@@ -57,7 +57,6 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
               "rsc_ticket",
               "Make resources depend on a ticket. Syntax: ID TICKET: RESOURCE[:ROLE]…"
                   + " [loss-policy=POLICY]"),
-          entry("property", "Set cluster properties. Syntax: NAME=VALUE…"),
           entry(
               "rsc_defaults",
               "Set default meta attributes for resources. Syntax: [ID:] [SCORE:] [rule"
@@ -106,6 +105,9 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
   /** Adds a subcommand for each crmsh statement to {@code configure}. */
   public static void addTo(CommandLine configure, IFactory factory) {
     for (String verb : CrmshLoader.VERBS) {
+      if (verb.equals("property")) {
+        continue; // That is the task of 'property set'.
+      }
       CommandLine command = new CommandLine(DefineCommand.class, factory);
       command.setUnmatchedOptionsArePositionalParams(
           true); // Scores such as -inf: would otherwise be parsed as options.

@@ -36,8 +36,16 @@ public final class FenceCommand extends ClusterChangeCommand {
   }
 
   @Command(name = "node", description = "Fence a node immediately, even if it is healthy.")
-  static void node(@Mixin MutatingSession session, @Mixin Target target) {
-    session.apply(FencingChanges.fence(target.node, target.action));
+  static void node(
+      @Mixin MutatingSession session,
+      @Parameters(paramLabel = "NODE", description = "Node to fence.") String node,
+      @Option(
+              names = "--action",
+              paramLabel = "ACTION",
+              description =
+                  "Fencing action: off, reboot or on (default: the stonith-action property).")
+          String action) {
+    session.apply(FencingChanges.fence(node, action));
   }
 
   @Command(
@@ -79,16 +87,5 @@ public final class FenceCommand extends ClusterChangeCommand {
                   "Acknowledge that you have checked that the node is powered off (required).")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
-  }
-
-  static final class Target {
-    @Parameters(paramLabel = "NODE", description = "Node to fence.")
-    private String node;
-
-    @Option(
-        names = "--action",
-        paramLabel = "ACTION",
-        description = "Fencing action: off, reboot or on (default: the stonith-action property).")
-    private String action;
   }
 }

@@ -34,7 +34,8 @@ public final class IntegrationCommand extends ClusterChangeCommand {
   @Command(
       name = "add",
       description = {
-        "Add an integration, or replace the one with the same name.",
+        "Add an integration, or replace the one with the same name. To remove it, use 'configure"
+            + " delete NAME'.",
         "Each KIND takes these NAME=VALUE parameters:%n  webhook  url; optionally user and"
             + " password, or token%n  kafka    brokers, topic; optionally Kafka client"
             + " properties%n  mqtt     server, topic; optionally user and password%n  mail"
@@ -82,13 +83,6 @@ public final class IntegrationCommand extends ClusterChangeCommand {
     String direction = state.receives() ? ", receives " : " ";
     String problem = state.problem().isEmpty() ? "" : " FAILING: " + state.problem();
     return state.id() + ": " + state.kind() + direction + state.parameters() + problem;
-  }
-
-  @Command(name = "remove", description = "Remove an integration.")
-  static void remove(
-      @Mixin ChangeSession session,
-      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) {
-    session.apply(ConfigurationChanges.removeIntegration(id));
   }
 
   @Command(

@@ -6,6 +6,7 @@ import io.rulemaker.admin.ValueSet;
 import io.rulemaker.analysis.report.NodeListFormatter;
 import io.rulemaker.analysis.report.NodeSection;
 import io.rulemaker.analysis.report.View;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -69,50 +70,43 @@ public final class NodeCommand extends ClusterChangeCommand {
 
   @Command(
       name = "attribute",
-      description = {
-        "Show, set or remove a node's permanent attributes.",
-        "For transient attributes, use 'rulemaker attribute'."
-      })
-  static void attribute(@Mixin ChangeSession session, @Mixin Values values) {
-    Arguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, values.node, values.pairs);
-  }
-
-  @Command(
-      name = "utilization",
-      description = "Show, set or remove a node's capacities, such as cpu or memory.")
-  static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
-    Arguments.showOrSet(session, ValueSet.NODE_UTILIZATION, values.node, values.pairs);
-  }
-
-  @Command(
-      name = "delete",
       description =
-          "Delete nodes from the configuration. For a member, use 'cluster remove' instead.")
-  static void delete(
+          "Show, set or remove a node's attributes. By default, they are permanent and stored in the"
+              + " configuration.")
+  static void attribute(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NODE", description = "Nodes to delete.")
-          List<String> nodes) {
-    session.apply(NodeChanges.delete(nodes));
-  }
-
-  @Command(
-      name = "fence",
-      description = "Fence a node immediately, even if it is healthy. Same as 'fence node'.")
-  static void fence(@Mixin MutatingSession session, @Mixin FenceCommand.Target target) {
-    FenceCommand.node(session, target);
-  }
-
-  static final class Values {
-    @Parameters(
-        index = "0",
-        paramLabel = "NODE",
-        description = "Node whose attributes to show or change.")
-    private String node;
-
-    @Parameters(
-        index = "1..*",
-        paramLabel = "NAME[=VALUE]",
-        description = "Attributes to show (NAME), set (NAME=VALUE) or remove (NAME=).")
-    private List<String> pairs;
+      @Mixin OptionChecks checks,
+      @Option(
+              names = "--transient",
+              description = "Use the attributes that are cleared when the node leaves the cluster.")
+          boolean isTransient,
+      @Option(
+              names = "--utilization",
+              description = "Use the node's capacities, such as cpu or memory.")
+          boolean utilization,
+      @Parameters(
+              index = "0",
+              paramLabel = "NODE",
+              description = "Node whose attributes to show or change.")
+          String node,
+      @Parameters(
+              index = "1..*",
+              paramLabel = "NAME[=VALUE]",
+              description =
+                  "Attributes to show (NAME), set (NAME=VALUE) or remove (NAME=). By default, all are"
+                      + " shown.")
+          List<String> pairs) {
+    checks.exclusive("--transient", "--utilization");
+    if (!isTransient) {
+      ValueSet set = utilization ? ValueSet.NODE_UTILIZATION : ValueSet.NODE_ATTRIBUTES;
+      Arguments.showOrSet(session, set, node, pairs);
+    } else if (Arguments.assigns(pairs)) {
+      session.apply(NodeChanges.setTransientAttributes(node, Arguments.parse(pairs)));
+    } else {
+      Arguments.show(
+          session,
+          pairs,
+          names -> session.admin().configuration().transientAttributes(node, names));
+    }
   }
 }

@@ -25,13 +25,6 @@ import picocli.CommandLine.Parameters;
     description = "Configure a common application, such as a web server, from a template (recipe).")
 public final class RecipeCommand extends ClusterChangeCommand {
 
-  @Command(name = "list", description = "List the recipes and their required parameters.")
-  void list(@Mixin Output output) {
-    Map<String, Recipe> recipes = new LinkedHashMap<>();
-    Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
-    output.show(recipes, () -> recipes.forEach((name, recipe) -> summarize(output, name, recipe)));
-  }
-
   private static void summarize(Output output, String name, Recipe recipe) {
     List<String> needed =
         recipe.parameters().entrySet().stream()
@@ -44,16 +37,25 @@ public final class RecipeCommand extends ClusterChangeCommand {
 
   @Command(
       name = "show",
-      aliases = "info",
-      description = "Show a recipe's parameters, defaults and configuration.")
+      aliases = "list",
+      description =
+          "List the recipes and their required parameters. Given a RECIPE, show its parameters,"
+              + " defaults and configuration instead.")
   void show(
       @Mixin Output output,
       @Parameters(
+              arity = "0..1",
               paramLabel = "RECIPE",
               description = "Recipe name, or path to a .yml recipe file.")
           String name) {
-    Recipe recipe = Recipe.read(name);
-    output.show(recipe, () -> print(output.console, recipe));
+    if (name == null) {
+      Map<String, Recipe> all = new LinkedHashMap<>();
+      Recipe.NAMES.forEach(each -> all.put(each, Recipe.read(each)));
+      output.show(all, () -> all.forEach((each, recipe) -> summarize(output, each, recipe)));
+    } else {
+      Recipe recipe = Recipe.read(name);
+      output.show(recipe, () -> print(output.console, recipe));
+    }
   }
 
   private static void print(Console console, Recipe recipe) {

@@ -2,7 +2,6 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.ClusterQueries;
 import io.rulemaker.admin.ValueSet;
-import io.rulemaker.admin.common.ElementJson;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.ResourceSection;
@@ -10,14 +9,12 @@ import io.rulemaker.analysis.report.ResourceText;
 import io.rulemaker.analysis.report.ResourceXml;
 import io.rulemaker.analysis.report.Selection;
 import io.rulemaker.analysis.report.View;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -136,59 +133,25 @@ public final class ResourceCommand extends ClusterChangeCommand {
     return role.equals(Role.PROMOTED.text());
   }
 
-  @Command(
-      name = "failcount",
-      description = "Show resource fail counts by node; 'resource cleanup' resets them.")
-  static void failCounts(
-      @Mixin LiveSession session,
-      @Option(
-              names = "--on",
-              paramLabel = "NODE",
-              description = "Show only the fail counts on NODE.")
-          String on,
-      @Parameters(
-              arity = "0..1",
-              paramLabel = "RESOURCE",
-              description = "Resource whose fail counts to show (default: all).")
-          String id) {
-    List<ClusterQueries.ResourceFailures> failures = session.admin().cluster().failCounts(id, on);
-    List<String> lines = new ArrayList<>();
-    for (ClusterQueries.ResourceFailures each : failures) {
-      lines.add("Failcounts for resource '" + each.resource() + "'");
-      each.nodes().forEach((node, count) -> lines.add("  " + node + ": " + count));
-    }
-    if (failures.isEmpty()) {
-      lines.add(id == null ? "No failcounts" : "No failcounts for resource '" + id + "'");
-    }
-    session.output.show(failures, lines);
-  }
-
-  @Command(name = "show", description = "Show the configuration of a resource as XML.")
-  static void show(
-      @Mixin LiveSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "ID of the resource.") String id) {
-    Element xml = session.admin().configuration().resource(id);
-    session.output.show(
-        new ElementJson(xml), () -> session.line(CibWriter.write(xml).stripTrailing()), () -> xml);
-  }
-
   @Command(name = "param", description = "Show, set or remove a resource's agent parameters.")
-  static void param(@Mixin ChangeSession session, @Mixin Values values) {
-    Arguments.showOrSet(session, ValueSet.PARAMETERS, values.id, values.pairs);
+  static void param(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--utilization",
+              description = "Use the capacities that the resource needs, such as cpu, instead.")
+          boolean utilization,
+      @Mixin Values values) {
+    ValueSet set = utilization ? ValueSet.UTILIZATION : ValueSet.PARAMETERS;
+    Arguments.showOrSet(session, set, values.id, values.pairs);
   }
 
   @Command(
       name = "meta",
-      description = "Show, set or remove a resource's meta attributes, such as priority.")
+      description =
+          "Show, set or remove a resource's meta attributes, such as priority. To demote all"
+              + " instances of a promotable clone, set target-role=Unpromoted.")
   static void meta(@Mixin ChangeSession session, @Mixin Values values) {
     Arguments.showOrSet(session, ValueSet.META_ATTRIBUTES, values.id, values.pairs);
-  }
-
-  @Command(
-      name = "utilization",
-      description = "Show, set or remove the capacity that a resource needs, such as cpu.")
-  static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
-    Arguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
   }
 
   static final class Values {

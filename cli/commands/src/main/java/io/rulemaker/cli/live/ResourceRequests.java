@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that request a resource state: start, stop, promote, unmanage, refresh and so on. */
+/** Commands that request a resource state: start, stop, unmanage, refresh and so on. */
 @Command(name = "resource")
 public final class ResourceRequests extends ClusterChangeCommand {
 
@@ -27,22 +27,6 @@ public final class ResourceRequests extends ClusterChangeCommand {
       description = "Stop resources and keep them stopped until they are started again.")
   static void stop(@Mixin ChangeSession session, @Mixin Resources resources) {
     session.apply(ResourceChanges.stop(resources.ids));
-  }
-
-  @Command(name = "promote", description = "Allow instances of a promotable clone to be promoted.")
-  static void promote(
-      @Mixin ChangeSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "ID of the promotable clone.") String id) {
-    session.apply(ResourceChanges.promote(id));
-  }
-
-  @Command(
-      name = "demote",
-      description = "Demote a promotable clone, keeping all instances unpromoted.")
-  static void demote(
-      @Mixin ChangeSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "ID of the promotable clone.") String id) {
-    session.apply(ResourceChanges.demote(id));
   }
 
   @Command(
@@ -77,19 +61,6 @@ public final class ResourceRequests extends ClusterChangeCommand {
               description = "Fail unless the resource runs only on NODE.")
           String node) {
     session.apply(ResourceChanges.restart(id, node));
-  }
-
-  @Command(name = "wait", description = "Wait until the cluster has no pending actions.")
-  static void await(
-      @Mixin LiveSession session,
-      @Option(
-              names = "--timeout",
-              paramLabel = "SECONDS",
-              defaultValue = "3600",
-              description = "Time out after this many seconds (default: ${DEFAULT-VALUE}).")
-          int seconds) {
-    session.output.rejectXml();
-    session.output.show(session.admin().cluster().awaitIdle(seconds));
   }
 
   @Command(

@@ -223,7 +223,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
             "warning: agent 'ocf:nobody:Nothing' of resource 'new' is not installed on this node"),
         errors);
     assertTrue(section("resources").contains("<primitive id=\"new\""));
-    ok("configure", "property", "a=b");
+    ok("property", "set", "a=b");
     assertEquals("", errors, "existing warnings are not repeated");
     ok("configure", "load", file("primitive other ocf:nobody:Thing"), "--dry-run");
     assertTrue(errors.contains("'ocf:nobody:Thing'"), errors);
@@ -237,7 +237,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
 
   @Test
   void verifyReportsProblemsOfActiveConfiguration() {
-    run("configure", "verify");
+    run("verify");
     assertTrue(output.contains("<primitive id=\"apache\">: no monitor"), output);
   }
 

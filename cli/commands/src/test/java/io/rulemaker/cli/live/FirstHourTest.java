@@ -107,7 +107,7 @@ class FirstHourTest extends LiveConnectionTest {
     assertTrue(
         errors.contains("no monitor operation: failures of this resource will not be detected"),
         errors);
-    assertTrue(ok("configure", "verify").contains("<primitive id=\"nginx\">: no monitor"));
+    assertTrue(ok("verify").contains("<primitive id=\"nginx\">: no monitor"));
   }
 
   @Test

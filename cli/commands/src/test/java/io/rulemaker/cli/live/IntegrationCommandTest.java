@@ -52,9 +52,9 @@ class IntegrationCommandTest extends LiveConnectionTest {
   void removesIntegration() {
     run("integration", "add", "a", "syslog", "server=x");
     run("integration", "add", "b", "syslog", "server=y");
-    assertEquals(0, run("integration", "remove", "a"));
+    assertEquals(0, run("configure", "delete", "a"));
     assertEquals(List.of("b"), Integration.of(cluster.cib).stream().map(Integration::id).toList());
-    refused(105, "integration", "remove", "a");
+    refused(105, "configure", "delete", "a");
   }
 
   @Test

@@ -81,7 +81,7 @@ class OneValidationTest extends LiveConnectionTest {
   void writeThroughEitherNameOfAnOptionTakesEffect() throws IOException {
     ok("property", "set", "fencing-action=off");
     assertEquals("off", ok("property", "get", "stonith-action").strip());
-    ok("configure", "property", "stonith-action=reboot");
+    ok("property", "set", "stonith-action=reboot");
     assertEquals("reboot", fencingAction());
     ok(
         "configure",

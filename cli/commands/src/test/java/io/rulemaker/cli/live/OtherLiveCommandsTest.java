@@ -178,21 +178,47 @@ Fencing History:
   }
 
   @Test
-  void attributeIsTransientUnlessPermanentIsRequested() {
+  void attributeIsPermanentUnlessTransientIsRequested() {
     assertEquals("b\n", ok("node", "attribute", "n2", "rack"));
-    ok("attribute", "--permanent", "-N", "n2", "rack=c");
+    ok("node", "attribute", "n2", "rack=c");
     assertEquals("rack=c\n", ok("node", "attribute", "n2"));
-    assertEquals("pingd=100\n", ok("attribute"));
+    assertEquals("pingd=100\n", ok("node", "attribute", "--transient", "n1"));
     cluster.receivedCommands.clear();
-    ok("attribute", "--node=n2", "load=5");
+    ok("node", "attribute", "--transient", "n2", "load=5");
     assertEquals(
         new Command.SubmitEvent(new Event.AttributeChanged("n2", "load", "5")),
         onlyCommand(Command.SubmitEvent.class));
     cluster.receivedCommands.clear();
-    ok("attribute", "pingd=");
+    ok("node", "attribute", "--transient", "n1", "pingd=");
     assertEquals(
         new Command.SubmitEvent(new Event.AttributeChanged("n1", "pingd", null)),
         onlyCommand(Command.SubmitEvent.class));
+  }
+
+  @Test
+  void capacitiesAreSeparateFromAttributes() {
+    ok("node", "attribute", "--utilization", "n2", "cpu=4");
+    assertEquals("cpu=4\n", ok("node", "attribute", "--utilization", "n2"));
+    assertEquals("rack=b\n", ok("node", "attribute", "n2"));
+    refused(64, "node", "attribute", "--utilization", "--transient", "n2");
+  }
+
+  @Test
+  void deletesNodeAndItsConstraintsUnlessItIsMember() {
+    ok("configure", "node", "n4");
+    ok("configure", "location", "on-n4", "db", "5:", "n4");
+    ok("configure", "delete", "n4");
+    assertFalse(cluster.text().contains("n4"), cluster.text());
+    assertTrue(refused(64, "configure", "delete", "n1").contains("it is a member"), errors);
+  }
+
+  @Test
+  void agentShowListsClassesAndRejectsUnknownAgents() {
+    assertTrue(ok("agent", "list", "lsb").lines().allMatch(line -> line.startsWith("lsb:")));
+    assertEquals("systemd:app takes no parameters\n", ok("agent", "show", "systemd:app"));
+    assertTrue(refused(105, "agent", "show", "ocf:nobody:Nothing").contains("not installed"));
+    assertTrue(refused(105, "agent", "show", "ocf:nobody").contains("No agent"), errors);
+    assertTrue(refused(105, "agent", "show", "NoSuchAgent").contains("No agent"), errors);
   }
 
   @Test
@@ -210,7 +236,7 @@ Fencing History:
     ok("fence", "node", "n2");
     assertEquals(new Command.FenceNow("n2", "reboot"), onlyCommand(Command.FenceNow.class));
     cluster.receivedCommands.clear();
-    ok("node", "fence", "n2", "--action=off");
+    ok("fence", "node", "n2", "--action=off");
     assertEquals(new Command.FenceNow("n2", "off"), onlyCommand(Command.FenceNow.class));
     refused(64, "fence", "node", "n2", "--action=kick");
     refused(105, "fence", "node", "n9");

@@ -34,18 +34,15 @@ class OutputFormatsTest extends LiveConnectionTest {
       resource list --ids                  | /0                  | vip
       resource list --services             | /0/id               | web
       resource where web --on n1           | /running            | true
-      resource show db                     | /attributes/type    | Dummy
       resource param vip                   | /ip                 | 10.0.0.1
-      resource wait                        | /epoch              | 5
       node list --names                    | /2                  | n3
       ticket list                          | /0/id               | T
       configure show vip db                | /1/attributes/id    | db
       configure show group                 | /statements/0       | group web vip apache
       configure history                    | /0/version          | 0.5
-      configure verify                     | /0/severity         | WARNING
+      verify                               | /0/severity         | WARNING
       incident list                        | /0/outages/0/from   | n3
       recipe list                          | /web/parameters/ip/is | address
-      agent classes                        | /1/name             | ocf
       resource stop db --dry-run           | /prediction/diff/0  | --- current
       explain --live db n1                 | /node               | n1
       resource stop db                     | /undo/version       | 0.5

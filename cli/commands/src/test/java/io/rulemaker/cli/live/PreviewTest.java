@@ -42,7 +42,8 @@ class PreviewTest extends LiveConnectionTest {
   void dryRunShowsDiffFollowedByResultingActions() {
     cluster.carriesOut = true;
     ok("resource", "stop", "db");
-    ok("configure", "set", "vip.monitor.interval", "20s", "--dry-run");
+    String vip = ok("configure", "show", "vip", "--output-as=xml");
+    ok("configure", "load", vip.replace("interval=\"10s", "interval=\"20s"), "--dry-run");
     assertTrue(
         output.matches(
             "(?s).*\n-\top monitor interval=10s\n\\+\top monitor interval=20s\n.*would:\n.*"),

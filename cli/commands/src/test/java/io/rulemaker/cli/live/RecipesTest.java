@@ -92,7 +92,7 @@ class RecipesTest extends LiveConnectionTest {
       words.add("--yes");
       String outputText = ok(words.toArray(String[]::new));
       assertFalse(outputText.contains("password=secret"), outputText);
-      ok("configure", "verify");
+      ok("verify");
       application.getValue().path("active").fieldNames().forEachRemaining(this::runsSomewhere);
     }
   }

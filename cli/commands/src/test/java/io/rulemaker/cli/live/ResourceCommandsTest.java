@@ -139,11 +139,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void roleOrManagementRequestSetsMetaAttribute() {
-    ok("resource", "demote", "ms");
-    assertTrue(section("resources").contains("value=\"Unpromoted\""));
-    ok("resource", "promote", "ms");
-    assertTrue(section("resources").contains("value=\"Promoted\""));
+  void managementRequestSetsMetaAttribute() {
     ok("resource", "unmanage", "db");
     assertTrue(section("resources").contains("name=\"is-managed\" value=\"false\""));
     ok("resource", "manage", "db");
@@ -163,8 +159,8 @@ class ResourceCommandsTest extends LiveConnectionTest {
         refused(105, "resource", "param", "vip", "nic"));
     ok("resource", "meta", "db", "priority=5");
     assertEquals("5\n", ok("resource", "meta", "db", "priority"));
-    ok("resource", "utilization", "db", "cpu=2");
-    assertTrue(ok("resource", "show", "db").contains("<utilization"));
+    ok("resource", "param", "--utilization", "db", "cpu=2");
+    assertTrue(ok("configure", "show", "db").contains("utilization cpu=2"));
     refused(64, "resource", "param", "vip", "ip=1", "nic");
   }
 

@@ -26,7 +26,8 @@ class WaitingTest extends LiveConnectionTest {
   @Test
   void transientAttributeWaitsForPendingActions() {
     cluster.settled = false;
-    String output = refused(124, "attribute", "pingd=0", "--wait", "--timeout=0");
+    String output =
+        refused(124, "node", "attribute", "--transient", "n1", "pingd=0", "--wait", "--timeout=0");
     assertTrue(output.contains("still has pending actions"), output);
   }
 
@@ -95,17 +96,17 @@ class WaitingTest extends LiveConnectionTest {
   @Test
   void promoteAndDemoteSucceedOnlyIfRoleChanges() {
     ok("node", "attribute", "n1", "master-st=10");
-    ok("resource", "demote", "ms", "--wait");
-    ok("resource", "promote", "ms", "--wait");
+    ok("resource", "meta", "ms", "target-role=Unpromoted", "--wait");
+    ok("resource", "meta", "ms", "target-role=Promoted", "--wait");
     ok("property", "set", "maintenance-mode=true");
-    String output = refused(1, "resource", "demote", "ms", "--wait");
+    String output = refused(1, "resource", "meta", "ms", "target-role=Unpromoted", "--wait");
     assertTrue(output.contains("ms is still promoted on [n1]"), output);
   }
 
   @Test
   void promoteFailsIfNoInstanceCanBePromoted() {
     ok("configure location never ms rule $role=Promoted -inf: defined #uname".split(" "));
-    String output = refused(1, "resource", "promote", "ms", "--wait");
+    String output = refused(1, "resource", "meta", "ms", "target-role=Promoted", "--wait");
     assertTrue(output.contains("ms is not promoted"), output);
   }
 

@@ -7,7 +7,7 @@ import io.rulemaker.scheduler.model.Problem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the problems that {@code verify} and {@code configure verify} report. */
+/** Finds the problems that {@code verify} reports. */
 public final class ConfigurationReview {
   private ConfigurationReview() {}
 

@@ -193,12 +193,6 @@ public final class ConfigurationEdit {
     return this;
   }
 
-  /** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
-  public ConfigurationEdit value(String path, String value) throws EditException {
-    new ValuePath(tree).set(path, value);
-    return this;
-  }
-
   /** Changes the ID of an element and updates all references to it. */
   public ConfigurationEdit rename(String id, String newId) throws EditException {
     new ElementRenamer(configuration, tree).rename(id, newId);

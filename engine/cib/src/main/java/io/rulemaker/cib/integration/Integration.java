@@ -166,25 +166,12 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
 
   /** Adds this integration to a configuration, replacing any integration with the same ID. */
   public void putInto(Element configuration) {
-    remove(configuration, id);
-    Element element = configuration.getOrCreateChild(SECTION).add(TAG, id);
+    Element section = configuration.getOrCreateChild(SECTION);
+    section.removeChildren(one -> id.equals(one.id()));
+    Element element = section.add(TAG, id);
     element.set("kind", kind.text()).set("receives", receives ? "true" : null);
     for (String name : new TreeSet<>(parameters.keySet())) {
       element.addPair("integration-" + id + "-" + name, name, parameters.get(name));
     }
-  }
-
-  /**
-   * Removes an integration from a configuration. Returns true if it existed. An empty section is
-   * kept, because the cluster keeps its existing integrations if a new configuration has no such
-   * section.
-   */
-  public static boolean remove(Element configuration, String id) {
-    Element section = configuration.child(SECTION);
-    if (section == null || section.child(TAG, "id", id) == null) {
-      return false;
-    }
-    section.removeChildren(one -> id.equals(one.id()));
-    return true;
   }
 }

@@ -45,8 +45,6 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
 
   record Empty() {}
 
-  record OneResource(@Required String resource) {}
-
   record Resources(@Required List<String> resources) {}
 
   record ResourceOnNode(@Required String resource, String node) {}
@@ -107,8 +105,6 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
     add("/resources/stop", Resources.class, in -> ResourceChanges.stop(in.resources));
     add("/resources/manage", Resources.class, in -> ResourceChanges.manage(in.resources));
     add("/resources/unmanage", Resources.class, in -> ResourceChanges.unmanage(in.resources));
-    add("/resources/promote", OneResource.class, in -> ResourceChanges.promote(in.resource));
-    add("/resources/demote", OneResource.class, in -> ResourceChanges.demote(in.resource));
     add(
         "/resources/restart",
         ResourceOnNode.class,

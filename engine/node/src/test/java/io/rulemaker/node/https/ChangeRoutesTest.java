@@ -104,8 +104,6 @@ class ChangeRoutesTest extends HttpsTest {
         resources/start | {'resources':['db']} | - | value="Stopped"
         resources/unmanage | {'resources':['db']} | + | name="is-managed" value="false"
         resources/manage | {'resources':['db']} | - | name="is-managed" value="false"
-        resources/demote | {'resource':'ms'} | + | name="target-role" value="Unpromoted"
-        resources/promote | {'resource':'ms'} | + | name="target-role" value="Promoted"
         resources/ban | {'resource':'web','node':'n2'} | + | cli-ban-web-on-n2
         resources/clear | {'resource':'web'} | - | cli-ban-web-on-n2
         resources/parameters | {'resource':'db','values':{'a':'1'}} | + | db-instance_attributes-a

@@ -230,11 +230,11 @@ class ConsoleTest extends HttpsTest {
     String commands =
         """
         resource start db web, resource stop db, resource manage db, resource unmanage db, \
-        resource promote ms, resource demote ms, resource restart vip, resource cleanup, \
+        resource meta ms target-role=Unpromoted, resource restart vip, resource cleanup, \
         resource refresh db n2, resource ban web, resource clear web, \
-        resource param vip ip=10.0.0.9, resource utilization db cpu=1, node online n1 n2, \
-        node maintenance n1, node ready n1, node delete n3, node attribute n1 rack=, \
-        node utilization n1 cpu=4, node fence n2, fence node n2, fence confirm n3 --force, \
+        resource param vip ip=10.0.0.9, resource param --utilization db cpu=1, node online n1 n2, \
+        node maintenance n1, node ready n1, configure delete n3, node attribute n1 rack=, \
+        node attribute --utilization n1 cpu=4, fence node n2, fence confirm n3 --force, \
         ticket grant T, ticket revoke T, ticket standby T, ticket activate T, \
         property set maintenance-mode=true, property unset cluster-name, configure delete db, \
         configure monitor db 11s, configure colocation db-with-web inf: db web""";

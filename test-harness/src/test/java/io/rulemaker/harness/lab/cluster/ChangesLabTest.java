@@ -79,7 +79,7 @@ class ChangesLabTest {
 
   @Test
   void leavesNoStaleInstanceAfterResourceIsChangedOrDeleted() throws LabException {
-    change("configure", "property", "stonith-enabled=false");
+    change("property", "set", "stonith-enabled=false");
     String address = "ocf:heartbeat:IPaddr2";
     create("vip", address, "c2", "ip=192.168.7.101", "cidr_netmask=24", "nic=eth0");
     create("far", address, "x1", "ip=192.168.7.111", "cidr_netmask=24", "nic=eth0");

@@ -278,7 +278,7 @@ class HostileLabTest {
   private void guessVersionsAsReadOnlyUser() throws LabException, IOException {
     cluster.command("web1", "configure", "role", "readers", "read", "xpath:/cib");
     cluster.command("web1", "configure", "acl_target", "nobody", "readers");
-    cluster.command("web1", "configure", "property", "enable-acl=true");
+    cluster.command("web1", "property", "set", "enable-acl=true");
     StringBuilder requests = new StringBuilder();
     try (LiveClient client = LiveClient.connect(cluster.lab().file("web1", SOCKET))) {
       Element cib = ((Reply.State) client.ask(new Command.Query())).cib();

@@ -40,7 +40,7 @@ class PolicyLabTest {
   @BeforeAll
   static void up() throws LabException {
     cluster = LiveCluster.start("policies", HOSTS);
-    cluster.command("p1", "configure", "property", "stonith-enabled=false");
+    cluster.command("p1", "property", "set", "stonith-enabled=false");
     cluster.command("p1", "configure", "primitive", "any", "ocf:heartbeat:Dummy");
     cluster.settle();
   }

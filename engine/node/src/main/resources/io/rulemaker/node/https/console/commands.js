@@ -28,8 +28,7 @@ const commands = {
   'fence confirm': ['/nodes/confirm-down', node],
   'fence node': ['/nodes/fence', node],
   'node attribute': ['/nodes/attributes', node, values],
-  'node fence': ['/nodes/fence', node],
-  'node utilization': ['/nodes/utilization', node, values],
+  'node attribute --utilization': ['/nodes/utilization', node, values],
   'policy load': ['/policies/load', files],
   'policy remove': ['/policies/remove', all('names')],
   'property set': ['/configuration/properties', values],
@@ -37,13 +36,12 @@ const commands = {
   'recipe apply': ['/recipes/apply', one('recipe'), values],
   'resource meta': ['/resources/meta-attributes', resource, values],
   'resource param': ['/resources/parameters', resource, values],
-  'resource utilization': ['/resources/utilization', resource, values],
+  'resource param --utilization': ['/resources/utilization', resource, values],
 };
 for (const [noun, verbs, ...parsers] of [
   ['resource', 'start stop manage unmanage', all('resources')],
-  ['resource', 'promote demote', resource],
   ['resource', 'restart cleanup refresh move ban clear', resource, node],
-  ['node', 'standby online maintenance ready delete', all('nodes')],
+  ['node', 'standby online maintenance ready', all('nodes')],
   ['ticket', 'grant revoke standby activate', one('ticket')],
 ]) {
   verbs.split(' ').forEach(verb => { commands[`${noun} ${verb}`] = [`/${noun}s/${verb}`, ...parsers]; });

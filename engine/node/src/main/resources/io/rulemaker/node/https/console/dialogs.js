@@ -101,15 +101,15 @@ function resourceDialog([id], {status, user}, data) {
     resource && actions(user,
       resource.disabled ? action('start', 'resource', 'start', id) : action('stop', 'resource', 'stop', id),
       action('restart', 'resource', 'restart', id),
-      promotable && action('promote', 'resource', 'promote', parent.id),
-      promotable && action('demote', 'resource', 'demote', parent.id),
+      promotable && action('promote', 'resource', 'meta', parent.id, 'target-role=Promoted'),
+      promotable && action('demote', 'resource', 'meta', parent.id, 'target-role=Unpromoted'),
       action('cleanup', 'resource', 'cleanup', id),
       action('refresh', 'resource', 'refresh', id),
       action('clear', 'resource', 'clear', id),
       resource.managed === false
         ? action('manage', 'resource', 'manage', id) : action('unmanage', 'resource', 'unmanage', id)),
     data ? why(data, user) : h('p', {class: 'facts'}, t('simulating')),
-    resource && user.role === 'operator' && valueForm('resource', id, ['meta', 'param', 'utilization']),
+    resource && user.role === 'operator' && valueForm('resource', id, ['meta', 'param', 'param --utilization']),
   ];
 }
 
@@ -132,9 +132,9 @@ function nodeDialog([name], {status, user}, report) {
       node.maintenance ? action('ready', 'node', 'ready', name) : action('maintenance', 'node', 'maintenance', name),
       action('fence', 'fence', 'node', name),
       !node.online && action('confirm', 'fence', 'confirm', name, '--force'),
-      !node.online && action('delete', 'node', 'delete', name)),
+      !node.online && action('delete', 'configure', 'delete', name)),
     node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, user)],
-    node && user.role === 'operator' && valueForm('node', name, ['attribute', 'utilization']),
+    node && user.role === 'operator' && valueForm('node', name, ['attribute', 'attribute --utilization']),
   ];
 }
 
@@ -154,7 +154,7 @@ function valueForm(what, id, kinds) {
     onSubmit: event => {
       event.preventDefault();
       const {kind, value} = event.target.elements;
-      location.hash = path('do', what, kind.value, id, value.value.trim());
+      location.hash = path('do', what, ...kind.value.split(' '), id, value.value.trim());
     },
   },
     h('select', {name: 'kind', 'aria-label': t('set')}, kinds.map(kind => h('option', {}, kind))),
