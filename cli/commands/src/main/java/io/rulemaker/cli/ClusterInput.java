@@ -23,6 +23,7 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -37,7 +38,7 @@ final class ClusterInput {
   private Path file;
 
   @Option(
-      names = {"-L", "--live"},
+      names = {"-L", "--live", "--live-check"},
       description = "Read the running cluster, which is the default.")
   private boolean live;
 
@@ -72,10 +73,7 @@ final class ClusterInput {
 
   /** Like {@link #read()}, but assumes the given status if the input has no status section. */
   Element read(Status defaultStatus) throws CibException {
-    if (live && file != null) {
-      throw INVALID_ARGUMENT.exception("Specify either --live or --xml-file, not both.");
-    }
-    Element cib = isLive() ? readLive() : readFile(defaultStatus);
+    Element cib = readOriginal(defaultStatus);
     try {
       SchemaUpgrade.upgrade(cib, output.console::error);
     } catch (CibException e) {
@@ -84,15 +82,29 @@ final class ClusterInput {
     return cib;
   }
 
-  private Element readFile(Status defaultStatus) throws CibException {
+  /** Like {@link #read(Status)}, but keeps the schema of the input. */
+  Element readOriginal(Status defaultStatus) throws CibException {
+    if (selectors() > 1) {
+      throw INVALID_ARGUMENT.exception("Specify only one of -f, --xml-file and --live.");
+    } else if (isLive()) {
+      return readLive();
+    }
     Element cib = ClusterFile.read(source(), defaultStatus);
     activePolicies = ConfiguredPolicies.enabled(cib);
     return cib;
   }
 
-  /** Returns the input file, or null for the running cluster. */
-  private Path source() {
-    return file != null ? file : connector.file();
+  /** Selects standard input, as {@code -x -} does. */
+  void useStandardInput() {
+    file = Path.of("-");
+  }
+
+  /** Returns the input file, {@code -} for standard input, or null for the running cluster. */
+  Path source() {
+    if (file != null) {
+      return file;
+    }
+    return connector.file() != null ? connector.file() : session.cibFile();
   }
 
   boolean isLive() {
@@ -101,7 +113,11 @@ final class ClusterInput {
 
   /** Returns whether an option selects the cluster. */
   boolean isSpecified() {
-    return live || !isLive();
+    return selectors() > 0;
+  }
+
+  private long selectors() {
+    return Stream.of(live, file != null, connector.file() != null).filter(given -> given).count();
   }
 
   private Element readLive() {

@@ -2,10 +2,8 @@ package io.rulemaker.cli;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
@@ -16,21 +14,13 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
-import io.rulemaker.cli.live.ClusterFile;
-import io.rulemaker.cli.live.LiveConnector;
-import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.simulate.OutputFiles;
 import io.rulemaker.tools.simulate.SimulateOptions;
 import io.rulemaker.tools.simulate.Simulator;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -54,8 +44,6 @@ import picocli.CommandLine.Option;
       "105:the directory to profile does not exist"
     })
 final class SimulateCommand implements Callable<Integer> {
-  private final Console console;
-
   @Option(
       names = {"-?", "-h", "--help"},
       usageHelp = true,
@@ -68,8 +56,18 @@ final class SimulateCommand implements Callable<Integer> {
       description = "Print version information and exit.")
   private boolean version;
 
-  @ArgGroup(validate = false, heading = "%nInput:%n")
-  private SimulateInput input = new SimulateInput();
+  @Mixin private ClusterInput input;
+
+  @Option(
+      names = {"-p", "--xml-pipe"},
+      description = "Read the CIB from standard input.")
+  private boolean pipe;
+
+  @Option(
+      names = {"-t", "--set-datetime"},
+      paramLabel = "DATETIME",
+      description = "Simulate at this ISO 8601 time (default: the time in the CIB, or now).")
+  private String time;
 
   @ArgGroup(validate = false, heading = "%nOperations (default: show the status):%n")
   private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
@@ -83,23 +81,12 @@ final class SimulateCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nOutput files:%n")
   private SimulateOptions.Files files = new SimulateOptions.Files();
 
-  @Mixin private MemberOptions member;
-
-  @Mixin private Output output;
-
   @Mixin private OptionChecks checks;
-
-  private final LiveConnector connector;
-
-  private List<PolicySource> activePolicies = List.of();
-
-  SimulateCommand(Console console, LiveConnector source) {
-    this.console = console;
-    this.connector = source;
-  }
 
   @Override
   public Integer call() throws CibException {
+    Output output = input.output;
+    Console console = output.console;
     output.rejectXml();
     output.rejectJsonIf(shown.attributes || shown.failCounts || shown.utilization, "-A, -c and -U");
     if (shown.verbose.length > 1) {
@@ -107,18 +94,22 @@ final class SimulateCommand implements Callable<Integer> {
     }
     checks.exclusive("--xml-file", "--xml-pipe", "--live");
     checks.onlyIf(stages.profile != null, "with --profile", "--repeat");
-    Simulator simulator = new Simulator(stages, shown, changes, files, input.time);
+    Simulator simulator = new Simulator(stages, shown, changes, files, time);
     if (stages.profile != null) {
       checks.alone("--profile", "--repeat", "--policy", "--verbose", "--output-as", "--json");
       output.show(
-          simulator.profile(policies(), Path.of(""), Comparator.naturalOrder(), output::progress));
+          simulator.profile(
+              input.policies(), Path.of(""), Comparator.naturalOrder(), output::progress));
       return ExitCodes.OK;
     }
-    if (stages.inPlace && (input.pipe || source() == null)) {
+    if (stages.inPlace && (pipe || input.isLive())) {
       throw INVALID_ARGUMENT.exception(
           "--in-place requires an input file; specify it with --xml-file");
     }
-    Element cib = read();
+    if (pipe) {
+      input.useStandardInput();
+    }
+    Element cib = input.readOriginal(Status.NODES_UP);
     OutputFiles outputs = simulator.outputs(OutputFile::write);
     SimulationJson json = new SimulationJson(shown.scores, console::error);
     SimulationListener report =
@@ -127,48 +118,14 @@ final class SimulateCommand implements Callable<Integer> {
             : json;
     Simulation simulation =
         simulator.simulation(
-            policies(), Cibs.nowSeconds(), new PolicyAdvice(console), outputs, report);
+            input.policies(), Cibs.nowSeconds(), new PolicyAdvice(console), outputs, report);
     try {
       Simulation.Result result = simulation.run(cib);
       output.show(json.document());
-      outputs.finished(result.cib(), stages.inPlace ? source() : null);
+      outputs.finished(result.cib(), stages.inPlace ? input.source() : null);
       return result.valid() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
-  }
-
-  private Element read() {
-    try {
-      Path source = source();
-      if (source == null) {
-        Reply.State state = connector.admin(connector.open(member)).state();
-        activePolicies = state.policies();
-        return state.cib();
-      }
-      Element cib = ClusterFile.read(source, Status.NODES_UP);
-      activePolicies = ConfiguredPolicies.enabled(cib);
-      return cib;
-    } catch (CibException e) {
-      throw INVALID_INPUT.exception(e);
-    }
-  }
-
-  /**
-   * Returns the input file, {@code -} for standard input, or null for the running cluster. The
-   * environment variable {@code CIB_file} names a file to read instead of the cluster.
-   */
-  private Path source() {
-    if (input.pipe) {
-      return Path.of("-");
-    } else if (input.file != null || connector.file() != null) {
-      return input.file != null ? input.file : connector.file();
-    }
-    String file = System.getenv("CIB_file");
-    return file == null || file.isEmpty() ? null : Path.of(file);
-  }
-
-  private PolicySet policies() {
-    return EffectivePolicies.of(activePolicies, input.policies);
   }
 }

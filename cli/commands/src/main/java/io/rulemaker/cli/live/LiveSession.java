@@ -10,6 +10,7 @@ import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
+import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -33,6 +34,11 @@ public class LiveSession {
   /** Returns the admin API of the selected member. The connection is opened on first use. */
   public Admin admin() {
     return connector.admin(connection);
+  }
+
+  /** Returns the file that {@code CIB_file} selects instead of a member; null if none. */
+  public Path cibFile() {
+    return member.cibFile();
   }
 
   /** Applies a change and prints its result. */

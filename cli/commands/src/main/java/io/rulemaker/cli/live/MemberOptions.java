@@ -55,9 +55,8 @@ public final class MemberOptions {
     if (socket != null && server != null) {
       throw INVALID_ARGUMENT.exception("Specify either --socket or --server, not both.");
     }
-    String file = orVariable(null, "CIB_file");
-    if (file != null && socket == null && server == null) {
-      return new FileCluster(Path.of(file));
+    if (cibFile() != null) {
+      return new FileCluster(cibFile());
     }
     boolean noService =
         url() == null && socketPath().equals(LiveClient.SOCKET) && !Files.exists(LiveClient.SOCKET);
@@ -77,6 +76,11 @@ public final class MemberOptions {
           orPathVariable(tokenFile, "RULEMAKER_TOKEN_FILE"));
     }
     return new SocketConnection(socketPath());
+  }
+
+  /** Returns the file in {@code CIB_file}; null if that is not set or an option names a member. */
+  Path cibFile() {
+    return socket == null && server == null ? orPathVariable(null, "CIB_file") : null;
   }
 
   private String url() {

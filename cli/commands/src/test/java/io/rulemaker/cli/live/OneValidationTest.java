@@ -137,6 +137,11 @@ class OneValidationTest extends LiveConnectionTest {
     assertEquals(ok("simulate", "--live"), ok("simulate"));
     String file = write("a.crm", NODES + "primitive a Dummy");
     assertEquals(ok("explain", "-x", file, "a"), ok("-f", file, "explain", "a"));
+    assertEquals(ok("simulate", "-x", file), ok("-f", file, "simulate"));
+    for (String command : List.of("verify", "simulate")) {
+      assertTrue(refused(64, "-f", file, command, "-x", file).contains("only one of"), errors);
+      assertTrue(refused(64, "-f", file, command, "--live").contains("only one of"), errors);
+    }
   }
 
   @Test
