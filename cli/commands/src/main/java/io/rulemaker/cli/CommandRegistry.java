@@ -72,8 +72,8 @@ final class CommandRegistry {
   private CommandRegistry() {}
 
   /**
-   * Registers the command named by the first argument. Registers all commands if that argument is
-   * not a command name, or is {@code completion}, which needs the full list.
+   * Registers the command named by the first argument. Registers all commands if the arguments name
+   * an unknown command, so that the error can suggest one, and for {@code completion}.
    *
    * @param extraCommands additional commands that are not in this registry, by name
    */
@@ -85,12 +85,38 @@ final class CommandRegistry {
     }
     List<String> names = new ArrayList<>(NAMES);
     names.addAll(extraCommands.keySet());
-    boolean singleCommand = names.contains(first) && !first.equals("completion");
-    for (String name : singleCommand ? List.of(first) : names) {
-      Class<?> extra = extraCommands.get(name);
-      root.addSubcommand(
-          name, extra == null ? create(name, factory) : new CommandLine(extra, factory));
+    if (names.contains(first) && !first.equals("completion")) {
+      add(root, first, extraCommands, factory);
+      List<CommandLine> path = resolve(root, args);
+      int depth = path.size() - 1;
+      if (path.get(depth).getSubcommands().isEmpty()
+          || depth == args.length
+          || args[depth].startsWith("-")) {
+        return;
+      }
+      names.remove(first);
     }
+    names.forEach(name -> add(root, name, extraCommands, factory));
+  }
+
+  private static void add(
+      CommandLine root, String name, Map<String, Class<?>> extraCommands, IFactory factory) {
+    Class<?> extra = extraCommands.get(name);
+    root.addSubcommand(
+        name, extra == null ? create(name, factory) : new CommandLine(extra, factory));
+  }
+
+  /** Returns the root, followed by each command that the leading arguments name. */
+  private static List<CommandLine> resolve(CommandLine root, String[] args) {
+    List<CommandLine> path = new ArrayList<>(List.of(root));
+    for (String word : args) {
+      CommandLine next = path.get(path.size() - 1).getSubcommands().get(word);
+      if (next == null) {
+        break;
+      }
+      path.add(next);
+    }
+    return path;
   }
 
   /**
@@ -98,11 +124,9 @@ final class CommandRegistry {
    * command group. Requests for help are returned unchanged.
    */
   static String[] withDefaultSubcommand(CommandLine root, String[] args) {
-    CommandLine command = root;
-    int depth = 0;
-    while (depth < args.length && command.getSubcommands().containsKey(args[depth])) {
-      command = command.getSubcommands().get(args[depth++]);
-    }
+    List<CommandLine> path = resolve(root, args);
+    int depth = path.size() - 1;
+    CommandLine command = path.get(depth);
     List<String> words = new ArrayList<>(List.of(args));
     Optional<String> listing =
         LISTINGS.stream().filter(command.getSubcommands()::containsKey).findFirst();

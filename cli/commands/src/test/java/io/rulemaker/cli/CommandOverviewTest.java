@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -68,6 +70,26 @@ class CommandOverviewTest {
   @Test
   void describesEveryVisibleCommandAndArgument() {
     assertDescribed(Main.allCommands(console(new StringWriter())).getCommandSpec());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          node fence n1 --action=off | 'rulemaker node fence': did you mean 'rulemaker fence'?
+          configure property a=b     | did you mean 'rulemaker property'?
+          policy undo                | did you mean 'rulemaker configure undo'?
+          attribute a=b              | did you mean 'rulemaker node attribute'?
+          incident lsit              | 'rulemaker incident lsit': expected one of list, show
+          ticket show                | expected one of activate, grant, list, revoke, standby
+          """)
+  void suggestsAlternativesToUnknownCommand(String command, String message) {
+    StringWriter out = new StringWriter();
+
+    assertEquals(ExitCodes.USAGE, Main.run(command.split(" "), console(out)));
+    assertTrue(out.toString().contains(message), out::toString);
   }
 
   private static void assertDescribed(CommandLine.Model.CommandSpec command) {

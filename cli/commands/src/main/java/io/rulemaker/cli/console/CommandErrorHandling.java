@@ -11,13 +11,19 @@ import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.scenarios.ScenarioException;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Configures command execution so that every error becomes a one-line message and an exit code. */
 public final class CommandErrorHandling {
+  /** A name that more groups share, such as {@code show}, does not identify the intended one. */
+  private static final int MAX_SUGGESTIONS = 2;
+
   private CommandErrorHandling() {}
 
   /** Makes a command line write to the console and exit with the codes in {@link ExitCodes}. */
@@ -61,9 +67,41 @@ public final class CommandErrorHandling {
     if (problem.matches("Unknown options?: '--(json|output-as).*")
         && command.subcommands().isEmpty()) {
       problem = "This command has no result to format, so --output-as and --json do not apply";
+    } else if (exception instanceof UnmatchedArgumentException unmatched
+        && !unmatched.isUnknownOption()
+        && !unmatched.getUnmatched().isEmpty()
+        && !command.subcommands().isEmpty()) {
+      problem = unknownCommand(command, unmatched.getUnmatched().get(0));
     }
     console.warn(problem + " (see '" + name + " --help')");
     return ExitCodes.USAGE;
+  }
+
+  /** Suggests the commands of that name in other groups, or else lists the valid names. */
+  private static String unknownCommand(CommandSpec group, String word) {
+    List<String> elsewhere =
+        descendants(group.root())
+            .filter(each -> each.name().equals(word))
+            .map(each -> "'" + each.qualifiedName() + "'")
+            .toList();
+    String problem = "Unknown command '" + group.qualifiedName() + " " + word + "': ";
+    if (!elsewhere.isEmpty() && elsewhere.size() <= MAX_SUGGESTIONS) {
+      return problem + "did you mean " + String.join(" or ", elsewhere) + "?";
+    }
+    List<String> valid = visibleChildren(group).map(CommandSpec::name).sorted().toList();
+    return problem + "expected one of " + String.join(", ", valid);
+  }
+
+  private static Stream<CommandSpec> descendants(CommandSpec command) {
+    return visibleChildren(command)
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+  }
+
+  private static Stream<CommandSpec> visibleChildren(CommandSpec command) {
+    return command.subcommands().values().stream()
+        .distinct()
+        .map(CommandLine::getCommandSpec)
+        .filter(child -> !child.usageMessage().hidden());
   }
 
   /** Prints the message of an error, and returns its exit code. */
