@@ -73,9 +73,7 @@ public final class DocumentChanges {
     return fromSources(
         files.sources(),
         context -> {
-          if (context.options().dryRun()) {
-            context.showPlan();
-          }
+          context.predictSurvivability();
           replaceWith(
                   "Replaced the configuration with " + files.name(),
                   state -> {

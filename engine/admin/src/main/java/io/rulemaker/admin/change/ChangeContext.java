@@ -48,13 +48,12 @@ public final class ChangeContext {
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean changed;
   private boolean submittedSinceLastWait;
-  private boolean showsPlan;
+  private boolean predictsSurvivability;
   private boolean checksSchema;
 
   /** The {@code admin_epoch} that the current edit has requested; null if none. */
   private Long requestedAdminEpoch;
 
-  private ChangeResult.Prediction plan;
   private ChangeResult.Undo undo;
 
   private ChangeContext(
@@ -97,7 +96,9 @@ public final class ChangeContext {
 
   private ChangeResult result() {
     ChangeResult.Prediction prediction =
-        connection instanceof Preview preview ? preview.predict(this::warn, showsPlan) : plan;
+        connection instanceof Preview preview
+            ? preview.predict(this::warn, predictsSurvivability)
+            : null;
     return new ChangeResult(
         changed,
         options.dryRun(),
@@ -197,9 +198,6 @@ public final class ChangeContext {
                   state.cib(), edit.result(), description, origin, options.undoAfterMs())
               .withForced(options.force() || validation != Validation.FULL)
               .withAdminEpoch(requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
-      if (showsPlan && !options.dryRun()) {
-        reportPlan(state, command);
-      }
       Reply reply = connection.ask(command);
       if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
         continue;
@@ -245,19 +243,9 @@ public final class ChangeContext {
     requestedAdminEpoch = adminEpoch;
   }
 
-  /**
-   * Makes each edit report its diff, its actions and its effect on fault tolerance before it is
-   * committed. An edit that is retried after a conflict reports them again.
-   */
-  public void showPlan() {
-    showsPlan = true;
-  }
-
-  private void reportPlan(Reply.State base, Command command) {
-    Preview preview = new Preview(query -> base, analyzer);
-    preview.ask(command);
-    plan = preview.predict(this::warn, true);
-    plan.lines().forEach(listener.messages());
+  /** Makes a dry run also report the effect on fault tolerance, which is slow to compute. */
+  public void predictSurvivability() {
+    predictsSurvivability = true;
   }
 
   /** Sends a command that does not change the configuration, and fails if it is rejected. */

@@ -10,8 +10,7 @@ import java.util.List;
  *
  * @param changed whether the cluster was changed or, in a dry run, would be changed
  * @param messages a description of each step
- * @param prediction what the cluster would do; null unless this is a dry run or the change shows
- *     its plan
+ * @param prediction what the cluster would do; null unless this is a dry run
  * @param undo how to revert the change; null if it cannot be reverted
  */
 public record ChangeResult(
@@ -28,7 +27,7 @@ public record ChangeResult(
    * @param diff the lines of the unified diff of the configuration, with secrets redacted
    * @param actions the lines of the transition summary, and the changes to recurring monitors
    * @param fenced the nodes that would be fenced
-   * @param survivability null unless the change {@linkplain ChangeContext#showPlan shows its plan}
+   * @param survivability null unless the change calls {@link ChangeContext#predictSurvivability}
    */
   public record Prediction(
       List<String> diff,
