@@ -72,8 +72,8 @@ public record AgentMetadataSource(AgentRunner agents, long timeoutMs) {
         "",
         List.of(),
         List.of(
-            new AgentMetadata.Operation("start", null, "100s", null, null, null),
-            new AgentMetadata.Operation("stop", null, "100s", null, null, null),
-            new AgentMetadata.Operation("monitor", null, "100s", "60s", null, null)));
+            new AgentMetadata.Operation("start", null, "100s", null),
+            new AgentMetadata.Operation("stop", null, "100s", null),
+            new AgentMetadata.Operation("monitor", null, "100s", "60s")));
   }
 }

@@ -49,17 +49,14 @@ class MetadataReaderTest {
     AgentMetadata.Parameter config = db.parameter("config").orElseThrow();
     assertTrue(config.required());
     assertTrue(config.reloadable());
-    assertEquals("files", config.uniqueGroup());
     assertEquals("/etc/db", config.defaultValue());
     assertEquals("Its file.", config.description());
     AgentMetadata.Parameter password = db.parameter("password").orElseThrow();
     assertTrue(password.secret());
     assertTrue(password.deprecated());
-    assertEquals("password", password.uniqueGroup());
     assertFalse(password.required());
     assertEquals(
-        new AgentMetadata.Operation("monitor", "Promoted", "20s", "9s", null, "10"),
-        db.actions().get(0));
+        new AgentMetadata.Operation("monitor", "Promoted", "20s", "9s"), db.actions().get(0));
     assertFalse(db.offers("promote"));
   }
 

@@ -94,7 +94,7 @@ public final class GlueAgents {
         printed.description(),
         printed.parameters(),
         Stream.of("on", "off", "reboot", "list", "monitor")
-            .map(action -> new Operation(action, null, null, null, null, null))
+            .map(action -> new Operation(action, null, null, null))
             .toList());
   }
 }

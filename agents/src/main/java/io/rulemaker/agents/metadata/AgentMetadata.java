@@ -32,8 +32,6 @@ public record AgentMetadata(
    *     select}
    * @param defaultValue null if there is none
    * @param reloadable whether a change can be applied by {@code reload-agent}, without a restart
-   * @param uniqueGroup the uniqueness group: no two resources may have the same values for all
-   *     parameters of a group; null if none
    * @param secret whether the value must not be recorded or displayed
    * @param obsoletes the deprecated parameter that this one replaces, which may be set instead of
    *     this one; null if none
@@ -46,7 +44,6 @@ public record AgentMetadata(
       String defaultValue,
       boolean required,
       boolean reloadable,
-      String uniqueGroup,
       boolean secret,
       boolean deprecated,
       String obsoletes,
@@ -58,7 +55,6 @@ public record AgentMetadata(
    * unparsed, and values that the agent does not specify are null.
    *
    * @param role the role of a monitor
-   * @param depth the depth of a monitor, passed to the agent as {@code OCF_CHECK_LEVEL}
    * @param onTarget for a fence agent, whether the action must run on the target node
    * @param automatic for a fence agent's {@code on} action, whether a node must be unfenced when it
    *     joins
@@ -68,19 +64,11 @@ public record AgentMetadata(
       String role,
       String timeout,
       String interval,
-      String startDelay,
-      String depth,
       boolean onTarget,
       boolean automatic) {
     /** Creates an action of a resource agent. */
-    public Operation(
-        String name,
-        String role,
-        String timeout,
-        String interval,
-        String startDelay,
-        String depth) {
-      this(name, role, timeout, interval, startDelay, depth, false, false);
+    public Operation(String name, String role, String timeout, String interval) {
+      this(name, role, timeout, interval, false, false);
     }
   }
 

@@ -79,8 +79,6 @@ public final class MetadataReader {
         content.map(each -> attribute(each, "default", null)).orElse(null),
         flag(xml, "required"),
         flag(xml, "reloadable"),
-        // OCF 1.0 has only unique="1", which is treated as a group of one parameter.
-        attribute(xml, "unique-group", flag(xml, "unique") ? name : null),
         flag(xml, "private"),
         flag(xml, "deprecated") || descendants(xml, "deprecated").findAny().isPresent(),
         attribute(xml, "obsoletes", null),
@@ -94,8 +92,6 @@ public final class MetadataReader {
         attribute(xml, "role", null),
         attribute(xml, "timeout", null),
         attribute(xml, "interval", null),
-        attribute(xml, "start-delay", null),
-        attribute(xml, "depth", null),
         flag(xml, "on_target"),
         flag(xml, "automatic") || flag(xml, "required"));
   }

@@ -1,19 +1,16 @@
 package io.rulemaker.cli.node;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeRole;
 import io.rulemaker.node.tools.HostedCommands;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs the node service. */
 @Command(
@@ -38,20 +35,9 @@ public final class NodeRunCommand implements Callable<Integer> {
 
   @Mixin private NodeConfigOption nodeConfig;
 
-  @Option(
-      names = "--role",
-      paramLabel = "ROLE",
-      description = "Refuse to start unless node.yaml specifies this role: member or executor.")
-  private String role;
-
   @Override
   public Integer call() throws CommandFailure {
     NodeConfig config = nodeConfig.read();
-    String written = config.role().isExecutor() ? NodeRole.EXECUTOR_NAME : NodeRole.MEMBER_NAME;
-    if (role != null && !role.equals(written)) {
-      throw INVALID_CONFIGURATION.exception(
-          "%s: the role is '%s', but --role specifies '%s'.", nodeConfig.file, written, role);
-    }
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
     HostedCommands commands = ServiceLoader.load(HostedCommands.class).findFirst().orElseThrow();

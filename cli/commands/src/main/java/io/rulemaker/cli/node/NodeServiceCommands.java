@@ -2,8 +2,8 @@ package io.rulemaker.cli.node;
 
 import picocli.CommandLine.Command;
 
-/** The {@code rulemaker node} subcommands that run the service or act on this host's agents. */
+/** The {@code rulemaker node} subcommands that run the service or show its agents' output. */
 @Command(
     name = "node",
-    subcommands = {NodeRunCommand.class, AgentOutputCommand.class, AgentActionCommand.class})
+    subcommands = {NodeRunCommand.class, AgentOutputCommand.class})
 public final class NodeServiceCommands {}

@@ -53,7 +53,7 @@ public final class ActionAttributes {
    * Returns an operation's meta-attributes, plus the meta-attributes that describe its resource and
    * node. The resource and the node may be null.
    */
-  public static SortedMap<String, String> meta(
+  private static SortedMap<String, String> meta(
       Map<String, String> operation, Resource resource, Node node) {
     SortedMap<String, String> meta = new TreeMap<>();
     operation.forEach(
