@@ -91,7 +91,7 @@ final class FenceChecker {
     String finding =
         armed
             ? "its watchdog is armed; test it with 'rulemaker fence node " + node + "'"
-            : "NO WATCHDOG is armed: start the node with 'watchdog' in its node.yaml, or configure"
+            : "NO WATCHDOG is armed: run 'rulemaker cluster watchdog enable', or configure"
                 + " a fence device";
     return new FenceCheck.NodeResult(node, armed, List.of(finding));
   }

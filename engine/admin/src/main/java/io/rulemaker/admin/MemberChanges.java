@@ -30,20 +30,33 @@ public final class MemberChanges {
 
   private MemberChanges() {}
 
-  /** Adds members, or updates the addresses of existing members. */
+  /** Adds members. Each gets its vote once its service is running. */
   public static Change add(List<Command.MemberAddress> members) {
     return context -> {
-      Set<String> existing =
-          Members.of(context.state().cib())
-              .map(all -> all.names(Members.State.MEMBER))
-              .orElse(Set.of());
       context.connection().ask(new Command.AddMembers(members), Reply.Done.class);
       for (Command.MemberAddress member : members) {
         context.completed(
-            existing.contains(member.node())
-                ? "Set the addresses of %s to %s; they take effect when its service restarts"
-                    .formatted(member.node(), member.addresses())
-                : "Added member " + member.node() + "; it gets a vote when its service is running");
+            "Added member " + member.node() + "; it gets a vote when its service is running");
+      }
+    };
+  }
+
+  /** Changes the addresses of existing members. */
+  public static Change setAddresses(List<Command.MemberAddress> members) {
+    return context -> {
+      Set<String> existing = Members.of(context.state().cib()).map(Members::names).orElse(Set.of());
+      for (Command.MemberAddress member : members) {
+        if (!existing.contains(member.node())) {
+          throw INVALID_ARGUMENT.exception(
+              "'%s' is not one of the members %s. Add it with 'rulemaker cluster invite'.",
+              member.node(), existing);
+        }
+      }
+      context.connection().ask(new Command.AddMembers(members), Reply.Done.class);
+      for (Command.MemberAddress member : members) {
+        context.completed(
+            "Set the addresses of %s to %s; they take effect when its service restarts"
+                .formatted(member.node(), member.addresses()));
       }
     };
   }

@@ -332,6 +332,16 @@ public sealed interface Command extends Message {
   }
 
   /**
+   * Requests the state of a member's watchdog, without accessing the device. The receiving service
+   * forwards the command to that member; the response is {@link Reply.WatchdogStatus}.
+   */
+  record GetWatchdog(String node) implements Command {
+    public GetWatchdog {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
    * Requests the recorded steps of the leader's controller; the response is {@link Reply.Recorded}.
    * A client builds a recording by polling with the position from the previous response.
    *

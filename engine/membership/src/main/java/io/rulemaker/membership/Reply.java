@@ -213,6 +213,21 @@ public sealed interface Reply extends Message {
     }
   }
 
+  /**
+   * The state of a member's watchdog.
+   *
+   * @param armed whether the member has armed the device
+   * @param requestedMs the timeout that the member requested when it armed the device
+   * @param confirmedMs the timeout that the device uses; 0 if it is not armed or reports none
+   * @param problem why the watchdog cannot fence the member, with the remedy; empty if it can
+   */
+  record WatchdogStatus(boolean armed, long requestedMs, long confirmedMs, String problem)
+      implements Reply {
+    public WatchdogStatus {
+      Require.present(problem, "problem");
+    }
+  }
+
   /** The stored versions of the configuration, newest first. */
   record Versions(List<StoredVersion> versions) implements Reply {
     public Versions {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
@@ -61,6 +62,7 @@ final class NodeNetwork implements ClusterLink.Listener {
       CurrentConfiguration current,
       TaskTimer timers,
       HostReport.Source report,
+      Supplier<Reply> watchdog,
       Consumer<ClusterView> viewListener,
       Runnable removalListener) {
     this.loop = loop;
@@ -77,7 +79,7 @@ final class NodeNetwork implements ClusterLink.Listener {
             WITNESS_RECONNECT_TIMEOUTS * config.lossDetectionMs(),
             response -> loop.offer(new MemberInput.WitnessResponded(response)));
     this.reports =
-        new HostReports(config, sender -> members.contains(sender), report, timers, link);
+        new HostReports(config, sender -> members.contains(sender), report, watchdog, timers, link);
   }
 
   /** Sends the message in a member output. Returns false if the output contains no message. */

@@ -16,6 +16,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
@@ -142,7 +143,15 @@ public final class NodeService {
     this.decisions = new Decisions(config, loop, timers, current, this::timings);
     HostReport.Source report = new HostReport.Source(file, config, store, loop);
     this.network =
-        new NodeNetwork(config, loop, current, timers, report, this::onView, this::onRemoved);
+        new NodeNetwork(
+            config,
+            loop,
+            current,
+            timers,
+            report,
+            this::watchdogStatus,
+            this::onView,
+            this::onRemoved);
     stored.ifPresent(network::revokeKeysOfRemoved);
     this.integrations =
         new Integrations(
@@ -214,7 +223,9 @@ public final class NodeService {
                     httpsTimers,
                     config.hosts()));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
-    this.watchdog = new NodeWatchdog(config, loop, executor ? () -> false : worker::isIdle);
+    this.watchdog =
+        new NodeWatchdog(
+            config, current, loop, queryTimers, executor ? () -> false : worker::isIdle);
     this.shutdown = new ServiceShutdown(manager, watchdog);
   }
 
@@ -377,6 +388,10 @@ public final class NodeService {
     manager.status(status);
   }
 
+  private Reply watchdogStatus() {
+    return watchdog.status();
+  }
+
   private void onRemoved() {
     onLeave(new MemberOutput.Leave(worker.isIdle(), "this node is no longer a member"));
   }
@@ -393,6 +408,7 @@ public final class NodeService {
     if (output instanceof MemberOutput.Store request) {
       current.set(request.document().cib());
       decisions.onConfigurationChanged();
+      watchdog.onConfigurationChanged();
       disk.store(request);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(update.members());

@@ -1,17 +1,15 @@
 package io.rulemaker.fencing.sbd;
 
+import io.rulemaker.fencing.watchdog.LinuxWatchdog;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The sbd daemon on this host, as found in {@code /proc}.
@@ -40,16 +38,9 @@ public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Intege
     return process.isAlive() && title(process).equals(MAIN_TITLE);
   }
 
-  /**
-   * Returns whether the daemon has the given watchdog device open. {@code /dev/watchdog} and {@code
-   * /dev/watchdog0} are the same device.
-   */
+  /** Returns whether the daemon has the given watchdog device open. */
   public boolean usesWatchdog(Path device) {
-    return watchdog != null && canonical(watchdog).equals(canonical(device));
-  }
-
-  private static String canonical(Path device) {
-    return device.toString().replaceFirst("/watchdog$", "/watchdog0");
+    return watchdog != null && LinuxWatchdog.isSameDevice(watchdog, device);
   }
 
   private static Map<String, Integer> slots(ProcessHandle main) {
@@ -64,18 +55,10 @@ public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Intege
   }
 
   private static Path watchdog(ProcessHandle main) {
-    try (Stream<Path> listing = Files.list(PROC.resolve(main.pid() + "/fd"))) {
-      List<Path> descriptors = listing.toList();
-      for (Path descriptor : descriptors) {
-        Path file = Files.readSymbolicLink(descriptor);
-        if (file.toString().matches("/dev/watchdog\\d*")) {
-          return file;
-        }
-      }
-      return null;
-    } catch (IOException | UncheckedIOException e) {
-      return null; // The process has exited.
-    }
+    return LinuxWatchdog.openFiles(main).stream()
+        .filter(file -> file.toString().matches("/dev/watchdog\\d*"))
+        .findFirst()
+        .orElse(null);
   }
 
   /**

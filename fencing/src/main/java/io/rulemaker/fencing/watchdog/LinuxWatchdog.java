@@ -5,9 +5,14 @@ import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Platform;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A watchdog of the Linux kernel, controlled through the ioctls of {@code linux/watchdog.h}.
@@ -17,14 +22,19 @@ import java.nio.file.Path;
  * #release} feeds it explicitly.
  */
 public final class LinuxWatchdog implements WatchdogDevice {
+  /** The first watchdog of the machine. */
+  public static final Path DEFAULT_PATH = Path.of("/dev/watchdog");
+
   private static final int O_WRONLY = 1;
   private static final int O_CLOEXEC = 0x80000;
+  private static final int EBUSY = 16;
   private static final int ENOTTY = 25;
 
   /** The direction bits of a read-only ioctl, which differ between architectures. */
   private static final long IOR = Platform.isPPC() || Platform.isMIPS() ? 1L << 30 : 2L << 30;
 
   private static final long WDIOC_GETSUPPORT = IOR | 0x285700;
+  private static final long WDIOC_SETOPTIONS = IOR | 0x45704;
   private static final long WDIOC_SETTIMEOUT = 3L << 30 | 0x45706;
   private static final long WDIOC_GETTIMEOUT = IOR | 0x45707;
 
@@ -37,11 +47,13 @@ public final class LinuxWatchdog implements WatchdogDevice {
    */
   private static final int WDIOF_MAGICCLOSE = 0x100;
 
+  private static final int WDIOS_DISABLECARD = 1;
+
   private static final byte KEEPALIVE = 0;
   private static final byte MAGIC_CLOSE = 'V';
 
   private final Path path;
-  private final LibC libc;
+  private volatile LibC libc;
   private int descriptor = -1;
   private boolean emulated;
 
@@ -55,29 +67,65 @@ public final class LinuxWatchdog implements WatchdogDevice {
     int close(int descriptor) throws LastErrorException;
   }
 
+  /** Creates the watchdog without accessing the device. */
+  public LinuxWatchdog(Path path) {
+    this.path = path;
+  }
+
   /**
-   * Checks that the device can be used, without opening it.
+   * Checks that the device can be used, without opening it. The first call is slow, because it
+   * loads the C library.
    *
-   * @param path usually {@code /dev/watchdog}
    * @throws IOException with a message for the operator
    */
-  public LinuxWatchdog(Path path) throws IOException {
-    this.path = path;
+  public void check() throws IOException {
     if (!Files.isWritable(path)) {
       throw new IOException(
-          "watchdog '%s' does not exist or is not writable; load a driver (modprobe softdog), or"
+          "watchdog '%s' does not exist or is not writable; load its driver, or correct"
                   .formatted(path)
-              + " correct 'watchdog' in node.yaml");
+              + " 'watchdog' in node.yaml");
     }
     try {
-      this.libc = Native.load("c", LibC.class);
+      libc = libc == null ? Native.load("c", LibC.class) : libc;
     } catch (LinkageError e) {
       throw new IOException("cannot load the C library for watchdog '" + path + "': " + e, e);
     }
   }
 
+  /** Returns another process that has the device open, which prevents this one from using it. */
+  public Optional<ProcessHandle> otherUser() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> !process.equals(ProcessHandle.current()))
+        .filter(process -> openFiles(process).stream().anyMatch(file -> isSameDevice(file, path)))
+        .findFirst();
+  }
+
+  /** Returns the files that a process has open; empty if it has exited or cannot be inspected. */
+  public static List<Path> openFiles(ProcessHandle process) {
+    List<Path> files = new ArrayList<>();
+    File directory = new File("/proc/" + process.pid() + "/fd");
+    for (File descriptor : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
+      try {
+        files.add(Files.readSymbolicLink(descriptor.toPath()));
+      } catch (IOException e) {
+        // The process has closed the file meanwhile.
+      }
+    }
+    return files;
+  }
+
+  /** Compares two paths; {@code /dev/watchdog} and {@code /dev/watchdog0} are the same device. */
+  public static boolean isSameDevice(Path one, Path other) {
+    return canonical(one).equals(canonical(other));
+  }
+
+  private static String canonical(Path device) {
+    return device.equals(DEFAULT_PATH) ? device + "0" : device.toString();
+  }
+
   @Override
   public long open(long requestedMs) throws IOException {
+    check();
     try {
       descriptor = libc.open(path.toString(), O_WRONLY | O_CLOEXEC);
     } catch (LastErrorException e) {
@@ -125,6 +173,14 @@ public final class LinuxWatchdog implements WatchdogDevice {
 
   @Override
   public void disarm() throws IOException {
+    try {
+      ioctl(WDIOC_SETOPTIONS, new int[] {WDIOS_DISABLECARD});
+    } catch (LastErrorException e) {
+      // Only this error shows that the magic close would leave the device running.
+      if (e.getErrorCode() == EBUSY) {
+        throw new IOException("its driver was loaded with nowayout=1", e);
+      }
+    }
     write(MAGIC_CLOSE);
     close();
   }

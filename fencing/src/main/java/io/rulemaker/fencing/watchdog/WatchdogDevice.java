@@ -19,6 +19,10 @@ public interface WatchdogDevice {
   /** Closes the device and leaves it armed. Closing also feeds the watchdog once. */
   void release() throws IOException;
 
-  /** Stops the countdown and closes the device. */
+  /**
+   * Stops the countdown and closes the device.
+   *
+   * @throws IOException if the device cannot be stopped; it then stays open
+   */
   void disarm() throws IOException;
 }

@@ -9,6 +9,8 @@ import io.rulemaker.controller.port.SelfFencing.Mode;
 import io.rulemaker.controller.port.SelfFencing.Standing;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -28,13 +30,17 @@ import java.util.function.LongSupplier;
  *   <li>The deadline is persisted across process restarts, and the device is not opened once it has
  *       passed. Opening feeds the device, so a service in a restart loop would otherwise postpone
  *       the reset forever.
+ *   <li>An armed device is disarmed, or gets another timeout, only while no other node relies on
+ *       its reset.
  * </ul>
  *
  * <p>The caller provides the timer. Thread-safe.
  */
 public final class WatchdogFeeder {
+  /** The requested timeout of a node that must not arm its watchdog. */
+  public static final long DISABLED = -1;
+
   private final WatchdogDevice device;
-  private final long requestedMs;
   private final WatchdogState.Store store;
   private final LongSupplier clock;
   private final BooleanSupplier idle;
@@ -42,6 +48,11 @@ public final class WatchdogFeeder {
 
   /** The timeout and feeding deadline of the armed watchdog, or null while it is not armed. */
   private WatchdogState state;
+
+  private long requestedMs;
+
+  /** The request that was last applied to the armed device. */
+  private long appliedMs;
 
   private long lastTickMs;
 
@@ -59,7 +70,7 @@ public final class WatchdogFeeder {
   /**
    * Takes over the watchdog state from the previous process, without accessing the device.
    *
-   * @param requestedMs the timeout to set when the device is armed; 0 to keep the driver's
+   * @param requestedMs the initial value of {@link #request}
    * @param clock a monotonic clock, in ms, that is shared by all processes on the machine
    * @param idle returns whether this node runs no resource that another node could start
    * @param warnings receives messages for the operator
@@ -78,9 +89,34 @@ public final class WatchdogFeeder {
     this.idle = idle;
     this.warnings = warnings;
     this.state = store.load().orElse(null);
+    this.appliedMs = state == null ? DISABLED : state.timeoutMs();
     this.lastTickMs = clock.getAsLong();
     this.lastStallEndMs = lastTickMs;
     this.stallMs = state == null ? 0 : state.timeoutMs(); // The previous process may have stalled.
+  }
+
+  /**
+   * Sets the timeout with which to arm the device, in ms: 0 to keep the driver's, or {@link
+   * #DISABLED}. The next {@link #tick} at which it is safe applies it.
+   */
+  public synchronized void request(long timeoutMs) {
+    requestedMs = timeoutMs;
+    lastWarning = null;
+  }
+
+  /**
+   * Returns the timeout that was requested of the armed device, in ms; empty if it is not armed.
+   */
+  public synchronized OptionalLong appliedTimeoutMs() {
+    return state == null ? OptionalLong.empty() : OptionalLong.of(appliedMs);
+  }
+
+  /** Returns why the device could not be armed, or cannot fence this node although it is armed. */
+  public synchronized Optional<String> problem() {
+    if (state == null) {
+      return Optional.ofNullable(lastWarning);
+    }
+    return state.timeoutMs() == 0 ? Optional.of(unreliable()) : Optional.empty();
   }
 
   /** Records that the node has joined the cluster. The next {@link #tick} arms the device. */
@@ -117,10 +153,12 @@ public final class WatchdogFeeder {
     try {
       if (!joined && idle.getAsBoolean()) {
         disarm();
-      } else if (state != null) {
-        feedUntilDeadline(selfFencing, safe, nowMs, queuedMs);
-      } else if (joined) {
-        arm();
+        return;
+      }
+      if (joined && (state == null || selfFencing.mode() == Mode.OFF)) {
+        applyRequest();
+      }
+      if (state != null) {
         feedUntilDeadline(selfFencing, safe, nowMs, queuedMs);
       }
     } catch (IOException e) {
@@ -144,23 +182,48 @@ public final class WatchdogFeeder {
     }
   }
 
+  private void applyRequest() throws IOException {
+    if (state != null && appliedMs == requestedMs) {
+      return;
+    }
+    if (requestedMs != DISABLED) {
+      release(); // The timeout is set when the device is opened.
+      arm();
+    } else if (state != null) {
+      appliedMs = DISABLED; // A device that cannot be stopped is fed again from the next tick on.
+      disarm();
+    }
+  }
+
   private void arm() throws IOException {
     // Persist the state before arming, so that a restarted process cannot miss an armed device.
     store.save(new WatchdogState(0, NO_DEADLINE));
-    long confirmedTimeoutMs = device.open(requestedMs);
+    long confirmedTimeoutMs;
+    try {
+      confirmedTimeoutMs = device.open(requestedMs);
+    } catch (IOException e) {
+      if (state == null) {
+        store.clear(); // The next process must not take over a device that was never armed.
+      }
+      throw e;
+    }
     open = true;
+    appliedMs = requestedMs;
     state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
     if (confirmedTimeoutMs == 0) {
-      warn(
-          "Watchdog %s does not report its timeout, or stops when the service dies."
-                  .formatted(device)
-              + " It cannot fence this node; use another driver, such as softdog");
+      warn(unreliable());
     } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
       warn(
           ("Watchdog %s has a timeout of %d ms, not the requested %d ms; watchdog fencing waits"
                   + " for the actual timeout")
               .formatted(device, confirmedTimeoutMs, requestedMs));
     }
+  }
+
+  private String unreliable() {
+    return "Watchdog %s does not report its timeout, or stops when the service dies."
+            .formatted(device)
+        + " It cannot fence this node; use another driver, such as softdog";
   }
 
   private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs, long queuedMs)
@@ -240,8 +303,8 @@ public final class WatchdogFeeder {
   }
 
   /**
-   * Opens the device with the timeout that was already reported to the cluster, even if node.yaml
-   * now requests a different timeout.
+   * Opens the device with the timeout that was already reported to the cluster, even if another
+   * timeout has been requested since.
    */
   private void openIfClosed() throws IOException {
     if (!open) {

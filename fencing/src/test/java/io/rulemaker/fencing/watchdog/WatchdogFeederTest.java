@@ -156,9 +156,60 @@ class WatchdogFeederTest {
   }
 
   @Test
+  void armsDeviceOnlyOnceItIsEnabled() throws IOException {
+    WatchdogFeeder feeder = newProcess();
+    feeder.request(WatchdogFeeder.DISABLED);
+    feeder.join();
+    assertEquals("", tick(feeder, Standing.COUNTED_ON));
+    assertEquals(0, feeder.confirmedTimeoutMs());
+
+    feeder.request(5_000);
+
+    assertEquals(FED, tick(feeder, Standing.COUNTED_ON));
+    assertEquals(60_000, feeder.confirmedTimeoutMs());
+  }
+
+  @Test
+  void disarmsDeviceOnlyAfterLeaderHasReleasedNode() throws IOException {
+    WatchdogFeeder feeder = joined();
+    feeder.request(WatchdogFeeder.DISABLED);
+
+    assertEquals(FED, tick(feeder, Mode.REQUIRED));
+    assertEquals(FED, tick(feeder, Mode.ENDING));
+    assertEquals(DISARMED, tick(feeder, Mode.OFF));
+    assertEquals("", tick(feeder, Mode.OFF));
+    assertEquals(0, newProcess().confirmedTimeoutMs());
+  }
+
+  @Test
+  void changesTimeoutOnlyAfterLeaderHasReleasedNode() throws IOException {
+    WatchdogFeeder feeder = joined();
+    Files.writeString(directory.resolve("watchdog.timeout"), "90\n");
+    feeder.request(90_000);
+
+    tick(feeder, Mode.REQUIRED);
+    tick(feeder, Mode.ENDING);
+    assertEquals(60_000, feeder.confirmedTimeoutMs());
+    tick(feeder, Mode.OFF);
+    assertEquals(90_000, feeder.confirmedTimeoutMs());
+  }
+
+  @Test
+  void leavesNoStateBehindIfDeviceCannotBeOpened() throws IOException {
+    Files.delete(device);
+    WatchdogFeeder feeder = newProcess();
+    feeder.join();
+
+    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, FailureTimeout.DEFAULT), 0);
+
+    assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
+    assertTrue(newProcess().appliedTimeoutMs().isEmpty());
+  }
+
+  @Test
   void reportsMissingDevice() {
     IOException error =
-        assertThrows(IOException.class, () -> new LinuxWatchdog(directory.resolve("none")));
+        assertThrows(IOException.class, () -> new LinuxWatchdog(directory.resolve("none")).check());
 
     assertTrue(error.getMessage().contains("none' does not exist"), error.getMessage());
   }
@@ -190,6 +241,11 @@ class WatchdogFeederTest {
     feeder.join();
     assertEquals(FED, tick(feeder, Standing.COUNTED_ON));
     return feeder;
+  }
+
+  private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
+    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, FailureTimeout.DEFAULT), queuedMs);
+    return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {

@@ -33,6 +33,8 @@ class OperatorCoverageTest {
       "Each member would compile the policies. RandomFaults installs failing policies instead.";
   private static final String DISABLES_FENCING =
       "The handover disables fencing, and the checkers assume that this setting is constant.";
+  private static final String QUERIES_DEVICES =
+      "It polls the node services in real time. WatchdogLabTest runs it.";
   private static final String READS_FILES =
       "It is read-only, and the node service answers it without the member.";
 
@@ -47,6 +49,9 @@ class OperatorCoverageTest {
               "It polls in real time. MembershipChanger sends RemoveMember."),
           entry(
               "MemberChanges.recover", "It polls in real time. BackupRestoreDrill sends Recover."),
+          entry("MemberChanges.setAddresses", "Simulated members have no addresses."),
+          entry("WatchdogChanges.enable", QUERIES_DEVICES),
+          entry("WatchdogChanges.disable", QUERIES_DEVICES),
           entry("PolicyChanges.load", COMPILES_POLICIES),
           entry("PolicyChanges.remove", COMPILES_POLICIES),
           entry("PolicyChanges.undo", COMPILES_POLICIES));
@@ -57,6 +62,7 @@ class OperatorCoverageTest {
           "GetVersions", READS_FILES,
           "GetIncidents", READS_FILES,
           "GetDiagnostics", READS_FILES,
+          "GetWatchdog", READS_FILES,
           "GetRecording",
               "It is read-only. DowntimeChecker sends it in the runs that check reports.");
 

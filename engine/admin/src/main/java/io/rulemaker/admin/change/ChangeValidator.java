@@ -47,9 +47,11 @@ record ChangeValidator(
       // Validate as if have-watchdog=true, which the leader sets once a member arms its watchdog.
       Element armed = new ConfigurationEdit(changed).property("have-watchdog", "true").result();
       changed = Cibs.with(changed, armed);
-      warnings.accept(
-          "warning: watchdog fencing works only on members that have a watchdog in node.yaml;"
-              + " verify it with 'rulemaker fence check'");
+      if (!armsWatchdogs(changed)) {
+        warnings.accept(
+            "warning: watchdog fencing works only on members that have armed a watchdog; arm them"
+                + " with 'rulemaker cluster watchdog enable'");
+      }
     }
     List<Problem> errors = newErrors(changed, error -> force);
     if (!errors.isEmpty()) {
@@ -106,6 +108,11 @@ record ChangeValidator(
     } else if (problem != null) {
       warnings.accept(problem.toString());
     }
+  }
+
+  private static boolean armsWatchdogs(Element cib) {
+    ClusterProperties properties = ClusterProperties.of(cib, Cibs.nowSeconds());
+    return new WatchdogOptions(properties::value).deviceTimeoutMs().orElse(0) > 0;
   }
 
   private boolean enablesWatchdogFencing(Element changed) {

@@ -17,6 +17,8 @@ class TimeoutVerificationTest {
   @CsvSource({
     "loss-detection=200ms, ERROR, invalid loss-detection '200ms'",
     "loss-detection=1h, ERROR, invalid loss-detection '1h'",
+    "watchdog-timeout=1s, ERROR, invalid watchdog-timeout '1s'",
+    "watchdog-timeout=yes, ERROR, invalid watchdog-timeout 'yes'",
     "stonith-watchdog-timeout=yes, ERROR, invalid stonith-watchdog-timeout 'yes'",
     "stonith-watchdog-timeout=10s no-quorum-policy=ignore, ERROR, cannot be combined",
     "fencing-watchdog-timeout=-1 no-quorum-policy=Ignore, ERROR, cannot be combined",

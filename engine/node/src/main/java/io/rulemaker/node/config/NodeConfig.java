@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * @param lossDetectionMs how long a member may be silent before it is considered lost
  * @param decisionTimeoutMs how long a decision may take before it is aborted
  * @param policies the files and directories of custom policies
- * @param watchdog the device that resets this machine if the service hangs; null for none
+ * @param watchdog the device that resets this machine if the service hangs; null if the file names
+ *     none
  * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's default
  * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}
  */
@@ -98,6 +99,11 @@ public record NodeConfig(
   /** Returns the addresses of this node, {@code host:port} for each link. */
   public List<String> addresses() {
     return members.getOrDefault(node, role.addresses());
+  }
+
+  /** Returns the port on which this node listens for other nodes, or 0 if it has no address. */
+  public int port() {
+    return addresses().isEmpty() ? 0 : Integer.parseInt(addresses().get(0).replaceFirst(".*:", ""));
   }
 
   /** Returns the number of links between members; 0 if the bus needs no member addresses. */

@@ -149,6 +149,7 @@ public final class EventLogger {
       LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());
     } else if (!(command instanceof Command.Query
         || command instanceof Command.GetRecording
+        || command instanceof Command.GetWatchdog
         || command instanceof Command.GetIncidents)) {
       LOG.info("Command requested{}: {}", by, command);
     }

@@ -4,7 +4,9 @@ import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Command.GetDiagnostics;
+import io.rulemaker.membership.Command.GetWatchdog;
 import io.rulemaker.membership.MemberMessage.ForwardRequest;
 import io.rulemaker.membership.MemberMessage.ForwardResponse;
 import io.rulemaker.membership.Reply;
@@ -24,10 +26,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Serves this host's diagnostic report in chunks that fit into messages, and requests the reports
- * of other hosts. The member state machine is not involved. Thread-safe.
+ * Serves this host's watchdog state and its diagnostic report, in chunks that fit into messages,
+ * and requests those of other hosts. The member state machine is not involved. Thread-safe.
  */
 public final class HostReports {
   private static final int CHUNK_BYTES = 256 << 10;
@@ -44,6 +47,7 @@ public final class HostReports {
   private final Predicate<String> isMember;
   private final Path directory;
   private final HostReport.Source source;
+  private final Supplier<Reply> watchdog;
   private final TaskTimer timers;
   private final ClusterLink link;
   private final Executor reader =
@@ -62,37 +66,45 @@ public final class HostReports {
       NodeConfig config,
       Predicate<String> isMember,
       HostReport.Source source,
+      Supplier<Reply> watchdog,
       TaskTimer timers,
       ClusterLink link) {
     this.node = config.node();
     this.isMember = isMember;
     this.directory = config.data().resolve("report");
     this.source = source;
+    this.watchdog = watchdog;
     this.timers = timers;
     this.link = link;
   }
 
-  /** Handles a client's request for a report chunk, forwarding it if it is for another host. */
-  public void ask(GetDiagnostics request, Consumer<Reply> callback) {
-    if (request.node().equals(node)) {
-      reader.execute(() -> callback.accept(chunk(request)));
+  /**
+   * Handles a client's {@link GetDiagnostics} or {@link GetWatchdog} request, forwarding it if the
+   * target is another host.
+   */
+  public void ask(String target, Command request, Consumer<Reply> callback) {
+    if (target.equals(node)) {
+      reader.execute(() -> callback.accept(answer(request)));
       return;
     }
     long id = lastRequestId.incrementAndGet();
-    Pending pending = new Pending(request.node(), id);
+    Pending pending = new Pending(target, id);
     callbacks.put(pending, callback);
-    Reply timeout = new Reply.Refused(Kind.NO_LEADER, request.node() + " did not respond");
+    Reply timeout = new Reply.Refused(Kind.NO_LEADER, target + " did not respond");
     timers.after(TIMEOUT_MS, () -> complete(pending, timeout));
-    link.send(request.node(), new ForwardRequest(id, request));
+    link.send(target, new ForwardRequest(id, request));
   }
 
   /** Handles a report request or response from another host; returns false for other messages. */
   public boolean handle(String sender, Message message) {
     if (message instanceof ForwardRequest forwarded
-        && forwarded.command() instanceof GetDiagnostics request) {
+        && (forwarded.command() instanceof GetDiagnostics
+            || forwarded.command() instanceof GetWatchdog)) {
       if (isMember.test(sender)) {
         reader.execute(
-            () -> link.send(sender, new ForwardResponse(forwarded.id(), chunk(request))));
+            () ->
+                link.send(
+                    sender, new ForwardResponse(forwarded.id(), answer(forwarded.command()))));
       }
       return true;
     }
@@ -108,6 +120,10 @@ public final class HostReports {
     if (client != null) {
       client.accept(reply);
     }
+  }
+
+  private Reply answer(Command request) {
+    return request instanceof GetDiagnostics report ? chunk(report) : watchdog.get();
   }
 
   private Reply chunk(GetDiagnostics request) {

@@ -106,6 +106,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
               checkAsync(user, callback, () -> callback.accept(filter(user, userGroups, reply))));
     } else if (command instanceof Command.GetVersions
         || command instanceof Command.GetIncidents
+        || command instanceof Command.GetWatchdog
         || command instanceof Command.GetDiagnostics) {
       member.ask(
           new Command.Query(),

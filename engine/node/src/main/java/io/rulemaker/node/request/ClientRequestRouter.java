@@ -54,7 +54,9 @@ public record ClientRequestRouter(
     } else if (command instanceof Command.GetIncidents request) {
       timers.after(0, () -> callback.accept(timeline.query(request)));
     } else if (command instanceof Command.GetDiagnostics request) {
-      reports.ask(request, callback);
+      reports.ask(request.node(), request, callback);
+    } else if (command instanceof Command.GetWatchdog request) {
+      reports.ask(request.node(), request, callback);
     } else if (ConfigurationChangeHandler.handles(command)) {
       new ConfigurationChangeHandler(this::sendToMember, analyses).handle(command, callback);
     } else {

@@ -17,12 +17,14 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +75,14 @@ public final class CurrentConfiguration {
     return cib == null
         ? ClusterProperties.DEFAULT_SHUTDOWN_ESCALATION_MS
         : ClusterProperties.of(cib, clock.nowSeconds()).shutdownEscalationMs();
+  }
+
+  /** Returns {@link WatchdogOptions#deviceTimeoutMs}; empty if no configuration is stored. */
+  public synchronized OptionalLong watchdogTimeoutMs() {
+    return cib == null
+        ? OptionalLong.empty()
+        : new WatchdogOptions(ClusterProperties.of(cib, clock.nowSeconds())::value)
+            .deviceTimeoutMs();
   }
 
   public synchronized List<PolicySource> policySources() {

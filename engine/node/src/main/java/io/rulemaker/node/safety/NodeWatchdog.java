@@ -6,11 +6,19 @@ import io.rulemaker.fencing.watchdog.LinuxWatchdog;
 import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.fencing.watchdog.WatchdogStateFile;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.host.HostCommand;
+import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -19,43 +27,71 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link WatchdogFeeder} on the member thread after all queued inputs, so that the
- * watchdog is no longer fed if that thread hangs. Does nothing on a node without a watchdog.
+ * watchdog is no longer fed if that thread hangs. The cluster property {@value
+ * WatchdogOptions#DEVICE_PROPERTY} decides whether the device is armed; without it, node.yaml does.
  */
 public final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
+  private static final long RETRY_INTERVAL_MS = 10_000;
 
+  private final NodeConfig config;
+  private final CurrentConfiguration current;
   private final MemberLoop loop;
-  private final AtomicBoolean joined = new AtomicBoolean();
 
-  /** The watchdog feeder, or null if node.yaml configures no watchdog. */
+  /** Prepares the device, which is too slow for the member thread. */
+  private final NodeTimers background;
+
+  private final AtomicBoolean joined = new AtomicBoolean();
+  private final LinuxWatchdog device;
   private final WatchdogFeeder feeder;
+  private long requestedMs = WatchdogFeeder.DISABLED;
+
+  /** Why the configured watchdog could not be prepared; null if there is no such problem. */
+  private String failure;
+
+  /** Whether the device is or was enabled, by this process or by the previous one. */
+  private volatile boolean used;
 
   private long reportedMs;
 
   /**
-   * Checks the device without arming it.
+   * Prepares the device, if the stored configuration or node.yaml enables it, without arming it.
    *
    * @param idle returns whether this node runs no resource that could fail over to another node
-   * @throws CommandFailure if the device is missing
+   * @throws CommandFailure if node.yaml names a device that is missing, or the state is corrupt
    */
-  public NodeWatchdog(NodeConfig config, MemberLoop loop, BooleanSupplier idle)
+  public NodeWatchdog(
+      NodeConfig config,
+      CurrentConfiguration current,
+      MemberLoop loop,
+      NodeTimers background,
+      BooleanSupplier idle)
       throws CommandFailure {
+    this.config = config;
+    this.current = current;
     this.loop = loop;
+    this.background = background;
+    this.device =
+        new LinuxWatchdog(
+            Objects.requireNonNullElse(config.watchdog(), LinuxWatchdog.DEFAULT_PATH));
     try {
+      if (config.watchdog() != null) {
+        device.check();
+      }
       this.feeder =
-          config.watchdog() == null
-              ? null
-              : new WatchdogFeeder(
-                  new LinuxWatchdog(config.watchdog()),
-                  config.watchdogTimeoutMs(),
-                  new WatchdogStateFile(config.runtimePath("watchdog")),
-                  // On Linux this is CLOCK_MONOTONIC, which all processes share.
-                  () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                  idle,
-                  LOG::warn);
+          new WatchdogFeeder(
+              device,
+              requestedMs,
+              new WatchdogStateFile(config.runtimePath("watchdog")),
+              // On Linux this is CLOCK_MONOTONIC, which all processes share.
+              () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+              idle,
+              LOG::warn);
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
+    used = feeder.appliedTimeoutMs().isPresent();
+    reconcile();
   }
 
   /**
@@ -63,18 +99,118 @@ public final class NodeWatchdog {
    * only if it is already armed.
    */
   public void start(NodeTimers timers) {
-    if (feeder != null) {
+    loop.later(this::tick);
+    timers.every(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, this::scheduleTick);
+    background.every(RETRY_INTERVAL_MS, this::reconcile);
+  }
+
+  /** Spares the member thread of a node that uses no watchdog. */
+  private void scheduleTick() {
+    if (used) {
       loop.later(this::tick);
-      timers.every(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, () -> loop.later(this::tick));
     }
   }
 
-  /** Arms the watchdog before the member processes any later input. Idempotent. */
+  /** Arms an enabled watchdog before the member processes any later input. Idempotent. */
   public void join() {
-    if (feeder != null && joined.compareAndSet(false, true)) {
+    if (joined.compareAndSet(false, true)) {
       feeder.join();
       loop.later(this::tick);
     }
+  }
+
+  /** Applies a change of the cluster property in the background. */
+  public void onConfigurationChanged() {
+    background.after(0, this::reconcile);
+  }
+
+  private synchronized void reconcile() {
+    long wantedMs = wantedTimeoutMs();
+    try {
+      if (wantedMs != requestedMs) {
+        if (wantedMs != WatchdogFeeder.DISABLED) {
+          prepare();
+        }
+        if (feeder.appliedTimeoutMs().orElse(wantedMs) != wantedMs) {
+          LOG.info(
+              "The new watchdog setting applies once the cluster does not rely on the watchdog");
+        }
+        requestedMs = wantedMs;
+        feeder.request(wantedMs);
+        used = true;
+      }
+      failure = null;
+    } catch (IOException e) {
+      if (!e.getMessage().equals(failure)) {
+        LOG.error("Cannot arm the watchdog, so it cannot fence this node: {}", e.getMessage());
+      }
+      failure = e.getMessage();
+    }
+  }
+
+  private long wantedTimeoutMs() {
+    OptionalLong clusterMs = current.watchdogTimeoutMs();
+    if (clusterMs.isPresent()) {
+      return clusterMs.getAsLong() == 0 ? WatchdogFeeder.DISABLED : clusterMs.getAsLong();
+    }
+    return config.watchdog() == null ? WatchdogFeeder.DISABLED : config.watchdogTimeoutMs();
+  }
+
+  private void prepare() throws IOException {
+    if (needsSoftdog()) {
+      modprobe("modprobe", "softdog");
+    }
+    device.check();
+  }
+
+  /** Returns whether the host has no watchdog, and node.yaml does not name one either. */
+  private boolean needsSoftdog() {
+    return config.watchdog() == null && Files.notExists(LinuxWatchdog.DEFAULT_PATH);
+  }
+
+  private static void modprobe(String... command) throws IOException {
+    try {
+      HostCommand.run(command);
+    } catch (IOException e) {
+      throw new IOException(
+          "%s does not exist, and softdog cannot be loaded (%s); install that kernel module, or"
+                  .formatted(LinuxWatchdog.DEFAULT_PATH, e.getMessage())
+              + " load the driver of a hardware watchdog",
+          e);
+    }
+  }
+
+  /** Returns the state of the watchdog, without changing the host. May block for seconds. */
+  public synchronized Reply.WatchdogStatus status() {
+    synchronized (feeder) { // Read all values from the same tick.
+      OptionalLong appliedMs = feeder.appliedTimeoutMs();
+      if (appliedMs.isPresent()) {
+        return new Reply.WatchdogStatus(
+            true, appliedMs.getAsLong(), feeder.confirmedTimeoutMs(), feeder.problem().orElse(""));
+      }
+    }
+    String problem = Optional.ofNullable(failure).or(this::obstacle).or(feeder::problem).orElse("");
+    return new Reply.WatchdogStatus(false, 0, 0, problem);
+  }
+
+  /** Returns why the device could not be armed, as far as that is known without opening it. */
+  private Optional<String> obstacle() {
+    try {
+      if (needsSoftdog()) {
+        modprobe("modprobe", "--dry-run", "softdog");
+        return Optional.empty();
+      }
+      device.check();
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    }
+    return device
+        .otherUser()
+        .map(
+            user ->
+                "%s is in use by process %d (%s); stop that use, or name another device as"
+                        .formatted(device, user.pid(), user.info().command().orElse("unknown"))
+                    + " 'watchdog' in node.yaml");
   }
 
   private void tick(long queuedMs) {
@@ -84,6 +220,8 @@ public final class NodeWatchdog {
       reportedMs = confirmedTimeoutMs;
       if (confirmedTimeoutMs > 0) {
         LOG.info("The watchdog is armed with a timeout of {} ms", confirmedTimeoutMs);
+      } else if (feeder.appliedTimeoutMs().isEmpty()) {
+        LOG.info("The watchdog is disarmed");
       }
       loop.step(new MemberInput.WatchdogArmed(confirmedTimeoutMs));
     }
@@ -91,15 +229,11 @@ public final class NodeWatchdog {
 
   /** Records that this node was fenced; see {@link WatchdogFeeder#fenced}. */
   public void fenced() {
-    if (feeder != null) {
-      feeder.fenced();
-    }
+    feeder.fenced();
   }
 
   /** Stops feeding the watchdog because the service is exiting; see {@link WatchdogFeeder#stop}. */
   public void stop(boolean clean) {
-    if (feeder != null) {
-      feeder.stop(clean);
-    }
+    feeder.stop(clean);
   }
 }

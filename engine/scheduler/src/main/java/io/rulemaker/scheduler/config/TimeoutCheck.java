@@ -20,7 +20,7 @@ public final class TimeoutCheck {
    * disagree.
    */
   private static final Set<String> UNCONDITIONAL =
-      Set.of(FailureTimeout.PROPERTY, WatchdogOptions.PROPERTY);
+      Set.of(FailureTimeout.PROPERTY, WatchdogOptions.PROPERTY, WatchdogOptions.DEVICE_PROPERTY);
 
   private final Element section;
   private final ClusterProperties properties;
@@ -47,6 +47,7 @@ public final class TimeoutCheck {
     TimeoutCheck check = new TimeoutCheck(cib, section);
     check.failureTimeout(minMs);
     check.watchdogTimeout();
+    check.deviceTimeout();
     check.checkConditionalProperties();
     check.noQuorumPolicy();
     if (IgnoredQuorum.isUnsafe(cib, List.of())) {
@@ -82,6 +83,17 @@ public final class TimeoutCheck {
           "invalid " + WatchdogOptions.PROPERTY + " '" + value + "'",
           "specify a minimum wait such as 10s, -1 to derive the wait, or 0 to disable watchdog"
               + " fencing");
+    }
+  }
+
+  private void deviceTimeout() {
+    String value = properties.value(WatchdogOptions.DEVICE_PROPERTY);
+    long ms = watchdog.deviceTimeoutMs().orElse(-1);
+    if (value != null && ms != 0 && !WatchdogOptions.isValidDeviceTimeout(ms)) {
+      report(
+          Severity.ERROR,
+          "invalid " + WatchdogOptions.DEVICE_PROPERTY + " '" + value + "'",
+          "specify " + WatchdogOptions.DEVICE_RANGE + ", or 0 to disarm the watchdogs");
     }
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,6 +18,25 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
 
   /** The property that enables watchdog fencing. */
   public static final String PROPERTY = "stonith-watchdog-timeout";
+
+  /** The property that makes every member arm its watchdog device, with this timeout. */
+  public static final String DEVICE_PROPERTY = "watchdog-timeout";
+
+  /** The range of device timeouts, for error messages. */
+  public static final String DEVICE_RANGE = "a duration from 2s to 10min";
+
+  /** Returns whether a device timeout, in ms, is within {@link #DEVICE_RANGE}. */
+  public static boolean isValidDeviceTimeout(long ms) {
+    return ms >= 2_000 && ms <= 600_000;
+  }
+
+  /**
+   * Returns the timeout with which the members arm their devices, in ms. It is 0 if they must not
+   * arm them, and empty if node.yaml decides.
+   */
+  public OptionalLong deviceTimeoutMs() {
+    return Durations.interval(properties.apply(DEVICE_PROPERTY));
+  }
 
   /** Returns whether the operator has enabled watchdog fencing. */
   public boolean isEnabled() {

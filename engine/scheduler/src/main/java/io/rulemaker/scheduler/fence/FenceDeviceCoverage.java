@@ -128,7 +128,7 @@ public final class FenceDeviceCoverage {
           : lacksThirdVote()
               ? "add a witness or a fence device: watchdogs cannot fence in a two-node cluster,"
                   + " because both nodes keep quorum"
-              : "set 'watchdog' in its node.yaml, or add a fence device";
+              : "run 'rulemaker cluster watchdog enable', or add a fence device";
     }
     Stream<Optional<String>> obstacles =
         levels(node).isEmpty()

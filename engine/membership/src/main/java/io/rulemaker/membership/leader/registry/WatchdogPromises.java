@@ -155,7 +155,7 @@ public final class WatchdogPromises {
               : "'"
                   + node
                   + "' has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
-                  + " set 'watchdog' in its node.yaml, or configure a fence device",
+                  + " run 'rulemaker cluster watchdog enable', or configure a fence device",
           () -> watchdog.isReliedUpon() && reportedMissing.contains(node));
     }
     WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;
