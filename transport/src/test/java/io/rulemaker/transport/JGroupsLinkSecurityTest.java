@@ -356,7 +356,9 @@ class JGroupsLinkSecurityTest {
   void rejectsMissingOrMalformedKeyFile() throws Exception {
     Path missing = dir.resolve("missing");
     assertEquals(
-        "node key '" + missing + "' does not exist; run 'rulemaker cluster keys create'",
+        "node key '"
+            + missing
+            + "' does not exist; join this node again with 'rulemaker cluster invite' on a member",
         openError(settings("127.0.0.1:5405", missing)));
     Path garbage = Files.writeString(dir.resolve("garbage"), "secret");
     Files.setPosixFilePermissions(garbage, PosixFilePermissions.fromString("rw-------"));

@@ -60,6 +60,14 @@ class ClusterCommandTest {
         words.toArray(String[]::new), new Console(new PrintWriter(out), new PrintWriter(err)));
   }
 
+  /** Invites a node on one host, and returns the exit code of joining with its code on another. */
+  private int join(String inviter, String node, String host, String... options) {
+    TestInvitation invitation = new TestInvitation(config(inviter), node);
+    int code = run(host, "join", invitation.arguments(options));
+    invitation.awaitJoined();
+    return code;
+  }
+
   private Path config(String host) {
     return directory.resolve(host).resolve("etc").resolve("node.yaml");
   }
@@ -116,8 +124,7 @@ class ClusterCommandTest {
 
   @Test
   void hostCommandsPrintOneJsonDocument() throws IOException {
-    assertTrue(json("certificate", "make", "--json").get("names").toString().contains("s1"));
-    assertTrue(json("certificate", "show", "--json").get("pem").asText().startsWith("-----BEGIN"));
+    assertTrue(json("certificate", "--json").get("pem").asText().startsWith("-----BEGIN"));
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(archive, json("backup", archive, "--json").get("file").asText());
     assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
@@ -132,7 +139,7 @@ class ClusterCommandTest {
     assertEquals("shop", created.get("cluster").asText());
     assertTrue(created.at("/advice/0").asText().contains("witness"), created::toString);
 
-    run("j2", "join", "--from=" + config("j1").getParent(), "--node=b", "--json");
+    join("j1", "b", "j2", "--json");
     JsonNode joined = parse(out.toString());
     assertEquals("member", joined.get("role").asText());
     assertTrue(joined.get("startCommand").asText().endsWith("--config " + config("j2")));
@@ -155,8 +162,7 @@ class ClusterCommandTest {
 
   @Test
   void joinUsesFilesWrittenByInit() throws Exception {
-    String invitation = config("s1").getParent().toString();
-    assertEquals(ExitCodes.OK, run("s2", "join", "--from", invitation, "--node", "s2"));
+    assertEquals(ExitCodes.OK, join("s1", "s2", "s2"), err::toString);
     NodeConfig first = NodeConfigReader.read(config("s1"));
     NodeConfig second = NodeConfigReader.read(config("s2"));
     assertEquals("s2", second.node());
@@ -177,11 +183,12 @@ class ClusterCommandTest {
   }
 
   @Test
-  void hostJoinedFromCopiedFilesIsNotAdmittedUntilEnrolled() throws Exception {
-    String from = "--from=" + config("s1").getParent();
-    run("x", "join", from, "--role=executor", "--node=ghost", "--address=10.0.0.9:7800");
-    String ghost = key("x").toString();
-    assertTrue(out.toString().contains("cluster keys enroll --executor " + ghost), out::toString);
+  void revokedExecutorIsNotAdmittedUntilEnrolled() throws Exception {
+    join("s1", "ghost", "x", "--address=10.0.0.9:7800");
+    run("s1", "keys", "revoke", "ghost");
+    run("x", "keys", "list", "--own");
+    String ghost = out.toString().strip();
+    assertEquals(key("x").toString(), ghost);
     assertEquals(List.of(key("s1")), accepted("s1"));
 
     assertEquals(ExitCodes.USAGE, run("s1", "keys", "enroll", ghost), "not a member");
@@ -204,41 +211,46 @@ class ClusterCommandTest {
   }
 
   @Test
-  void keysCreateSucceedsOnlyIfKeyFileIsMissing() throws IOException {
-    PublicNodeKey lost = key("s1");
-    assertEquals(ExitCodes.EXISTS, run("s1", "keys", "create"));
-    Files.delete(config("s1").resolveSibling(KeyFiles.KEY));
+  void joinReplacesLostKeyAndKeepsSettings() throws IOException {
+    join("s1", "s2", "s2");
+    String yaml = Files.readString(config("s2")) + "decision-timeout: 40s\n";
+    Files.writeString(config("s2"), yaml);
+    assertEquals(ExitCodes.EXISTS, run("s2", "join", "127.0.0.1:1", "CODE"), "it has a key");
+    Files.delete(config("s2").resolveSibling(KeyFiles.KEY));
+    assertEquals(ExitCodes.EXISTS, join("s1", "x1", "s2"), "the code is for another node");
 
-    assertEquals(ExitCodes.OK, run("s1", "keys", "create"), err::toString);
+    assertEquals(ExitCodes.OK, join("s1", "s2", "s2"), err::toString);
 
-    assertEquals(lost.cluster(), key("s1").cluster());
-    assertEquals(List.of(key("s1")), accepted("s1"));
+    assertEquals(yaml, Files.readString(config("s2")));
+    assertEquals(List.of(key("s1"), key("s2")), accepted("s1").subList(0, 2));
+    assertEquals(accepted("s1"), accepted("s2"));
   }
 
   @Test
   void restoreGivesAnotherMemberItsOwnHttpsCertificate() throws Exception {
     String archive = directory.resolve("backup.tar.gz").toString();
-    run("s1", "certificate", "make");
-    String original = json("certificate", "show", "--json").get("sha256").asText();
+    run("s1", "certificate");
+    String original = json("certificate", "--json").get("sha256").asText();
     run("s1", "backup", archive);
     for (String node : List.of("s1", "s2")) {
       run("s1", "destroy", "--yes");
       assertEquals(ExitCodes.OK, run("s1", "restore", archive, "--node", node), err::toString);
-      String restored = json("certificate", "show", "--json").get("sha256").asText();
+      String restored = json("certificate", "--json").get("sha256").asText();
       assertEquals(node.equals("s1"), restored.equals(original), node);
     }
   }
 
   @Test
-  void joinOmitsExecutorOptionsForMember() throws Exception {
-    String executor = "node: x1\nrole: executor\naddress: 10.0.0.9:7800\nwithout-leader: 30s";
-    Path source = config("s1");
-    Files.writeString(source, Files.readString(source).replaceFirst("(?m)^node:.*$", executor));
-
-    int code = run("s2", "join", "--from=" + source.getParent(), "--node=s2");
-
-    assertEquals(ExitCodes.OK, code, err::toString);
-    assertFalse(Files.readString(config("s2")).contains("without-leader"));
+  void inviteDerivesRoleFromArguments() {
+    assertEquals(ExitCodes.OK, run("s1", "invite", "-n", "s2", "s3=10.0.0.3", "x1"), err::toString);
+    assertEquals(
+        List.of(
+            "[dry run] Invite s2 as member",
+            "[dry run] Invite s3 as member",
+            "[dry run] Invite x1 as executor"),
+        out.toString().lines().toList());
+    assertEquals(ExitCodes.USAGE, run("s1", "invite", "s2=10.0.9.2"));
+    assertTrue(err.toString().contains("'rulemaker cluster links'"), err::toString);
   }
 
   @Test
@@ -285,20 +297,8 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.OK, run("l1", "init", words), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("l1"));
     assertEquals(List.of("10.0.0.1:7800", "10.1.0.1:7800"), first.addresses());
-    String invitation = config("l1").getParent().toString();
-    String[] executor = {
-      "--from",
-      invitation,
-      "--node",
-      "x1",
-      "--role",
-      "executor",
-      "--address",
-      "10.0.0.9:7800",
-      "--address",
-      "10.1.0.9:7800"
-    };
-    assertEquals(ExitCodes.OK, run("lx", "join", executor), () -> err.toString());
+    String[] executor = {"--address", "10.0.0.9:7800", "--address", "10.1.0.9:7800"};
+    assertEquals(ExitCodes.OK, join("l1", "x1", "lx", executor), () -> err.toString());
     assertEquals(
         List.of("10.0.0.9:7800", "10.1.0.9:7800"), NodeConfigReader.read(config("lx")).addresses());
   }
@@ -314,8 +314,8 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.OK, run("k1", "init", all.toArray(new String[0])), () -> err.toString());
     Path file = config("k1");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    String invitation = file.getParent().toString();
-    assertEquals(ExitCodes.OK, run("k2", "join", "--from", invitation, "--node", "s2"));
+    assertEquals(ExitCodes.OK, join("k1", "s2", "k2"), err::toString);
+    assertEquals(Files.getPosixFilePermissions(file), Files.getPosixFilePermissions(config("k2")));
     NodeConfig second = NodeConfigReader.read(config("k2"));
     assertEquals(NodeConfigReader.read(file).bus(), second.bus());
     Bus.Kafka bus = (Bus.Kafka) second.bus();
@@ -366,30 +366,6 @@ class ClusterCommandTest {
   }
 
   @Test
-  void joinRejectsWorldWritableDirectory() throws Exception {
-    Path invitation = config("s1").getParent();
-    Files.setPosixFilePermissions(invitation, PosixFilePermissions.fromString("rwxrwxrwx"));
-    assertEquals(
-        ExitCodes.DENIED, run("s2", "join", "--from", invitation.toString(), "--node", "s2"));
-    assertFalse(Files.exists(config("s2")));
-  }
-
-  @Test
-  void joinLeavesNoNodeYamlWhenKeyListIsMissing() throws Exception {
-    Files.delete(config("s1").resolveSibling(KeyFiles.LIST));
-    String invitation = config("s1").getParent().toString();
-    assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", "--from", invitation, "--node", "s2"));
-    assertFalse(Files.exists(config("s2")));
-  }
-
-  @Test
-  void joinRejectsNonMemberName() {
-    String invitation = config("s1").getParent().toString();
-    assertEquals(ExitCodes.USAGE, run("s9", "join", "--from", invitation, "--node", "s9"));
-    assertTrue(err.toString().contains("'s9' is not one of the members"), err.toString());
-  }
-
-  @Test
   void destroyRequiresConfirmation() {
     assertEquals(ExitCodes.UNSAFE, run("s1", "destroy"));
     assertTrue(Files.exists(data()));
@@ -399,12 +375,12 @@ class ClusterCommandTest {
   }
 
   @Test
-  void certificateShowPrintsGeneratedCertificate() throws Exception {
-    assertEquals(ExitCodes.OK, run("s1", "certificate", "make", "--name", "a.b"), () -> "" + err);
+  void certificatePrintsGeneratedCertificate() throws Exception {
+    assertEquals(ExitCodes.OK, run("s1", "certificate", "--name", "a.b"), () -> "" + err);
     Path file = config("s1").resolveSibling("https.pem");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    assertEquals(ExitCodes.EXISTS, run("s1", "certificate", "make"));
-    assertEquals(ExitCodes.OK, run("s1", "certificate", "show"));
+    assertEquals(ExitCodes.EXISTS, run("s1", "certificate", "--name", "c.d"));
+    assertEquals(ExitCodes.OK, run("s1", "certificate"));
     assertTrue(out.toString().contains("BEGIN CERTIFICATE"), out.toString());
     assertFalse(out.toString().contains("PRIVATE"), out.toString());
     String yaml = Files.readString(config("s1"));

@@ -154,7 +154,7 @@ class ServiceCommandsTest {
     assertEquals(new ChildCommand(0, "JVM survive\n"), shell("commands/tool-client survive"));
     assertStartsJvm("configure load file");
     assertStartsJvm("configure edit");
-    assertStartsJvm("node action vip start");
+    assertStartsJvm("node output vip");
     assertStartsJvm("resource --help");
     assertStartsJvm("status @" + file);
   }

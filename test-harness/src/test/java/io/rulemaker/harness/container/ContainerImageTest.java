@@ -111,7 +111,7 @@ class ContainerImageTest {
     List<String> node = nodeCommands();
     podman.run(node.get(0));
     podman.run(node.get(1));
-    String key = podman.run(node.get(1).replaceFirst("cluster init .*", "cluster keys show"));
+    String key = podman.run(node.get(1).replaceFirst("cluster init .*", "cluster keys list --own"));
 
     for (String command : documentedCommands(WITNESS_SECTION)) {
       // Publishing a port would change the network interfaces and the firewall of this machine.

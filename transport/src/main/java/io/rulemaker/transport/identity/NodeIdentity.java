@@ -63,7 +63,7 @@ public final class NodeIdentity {
       NodeIdentity identity = new NodeIdentity(new KeyFiles(keyFile), System::nanoTime);
       if (!identity.node.equals(node)) {
         throw new IOException(
-            "node key '%s' belongs to '%s', not '%s'; delete it and run 'rulemaker cluster keys create'"
+            "node key '%s' belongs to '%s', not '%s'; delete it, and join this node again with 'rulemaker cluster invite' on a member"
                 .formatted(keyFile, identity.node, node));
       }
       return identity;

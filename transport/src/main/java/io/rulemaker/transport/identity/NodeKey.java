@@ -125,11 +125,17 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
       return new NodeKey(
           KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded)), chain);
     } catch (NoSuchFileException e) {
-      throw error(file, "does not exist; run 'rulemaker cluster keys create'", e);
+      throw error(
+          file,
+          "does not exist; join this node again with 'rulemaker cluster invite' on a member",
+          e);
     } catch (AccessDeniedException e) {
       throw error(file, "cannot be read: permission denied", e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw error(file, "is corrupt; delete it and run 'rulemaker cluster keys create'", e);
+      throw error(
+          file,
+          "is corrupt; delete it, and join this node again with 'rulemaker cluster invite' on a member",
+          e);
     }
   }
 

@@ -2,11 +2,14 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
+import io.rulemaker.membership.Command.MemberAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Parses the member addresses in arguments such as {@code s1=IP} and {@code s1=IP:PORT}. */
 final class AddressArgumentParser {
@@ -32,6 +35,16 @@ final class AddressArgumentParser {
       addresses.add(address.matches(".*:\\d+") ? address : address + ":" + port);
     }
     return addresses;
+  }
+
+  /** Applies {@link #read} to the arguments of several members, in the order of their names. */
+  static List<MemberAddress> readAll(Map<String, String> typed, int port) {
+    return new TreeMap<>(typed)
+        .entrySet().stream()
+            .map(
+                each ->
+                    new MemberAddress(each.getKey(), read(each.getKey(), each.getValue(), port)))
+            .toList();
   }
 
   /** Parses {@code HOST:PORT}. */

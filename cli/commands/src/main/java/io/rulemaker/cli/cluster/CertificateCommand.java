@@ -6,55 +6,63 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.https.ServerCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Creates and shows the certificate of this node's HTTPS server. */
+/** Shows the certificate of this node's HTTPS server, and creates it if it is missing. */
 @Command(
     name = "certificate",
-    description =
-        "Manage the HTTPS certificate of this node. To use a certificate from your own"
-            + " certificate authority, put the certificate chain and the unencrypted key into"
-            + " one PEM file.")
-public final class CertificateCommand {
-
+    description = {
+      "Print the HTTPS certificate of this node in PEM format, for use with --trust. Omits the key,"
+          + " and starts with the expiry time and fingerprint.",
+      "If the node has no certificate, first create a self-signed one for the names and addresses of"
+          + " this host. To use your own certificate authority, put the certificate chain and the"
+          + " unencrypted key into one PEM file."
+    })
+public final class CertificateCommand implements Callable<Integer> {
   @ParentCommand private ClusterCommand cluster;
+  @Mixin private Output output;
 
-  @Command(
-      name = "make",
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
       description =
-          "Create a self-signed certificate and key (mode 0600). The certificate is valid"
-              + " for the names and addresses of this host. Export it with 'rulemaker cluster"
-              + " certificate show', and pass that file to clients with --trust.")
-  void make(
-      @Mixin Output output,
-      @Option(
-              names = "--name",
-              paramLabel = "NAME",
-              description =
-                  "Make the certificate valid for this additional host name or IP address. May be"
-                      + " repeated.")
-          List<String> names)
-      throws CommandFailure, IOException {
+          "Make a new certificate valid for this additional host name or IP address. May be repeated.")
+  private List<String> names = new ArrayList<>();
+
+  @Override
+  public Integer call() throws CommandFailure, IOException {
     output.rejectXml();
-    Path file = cluster.config().http().certificate();
-    if (Files.exists(file)) {
+    NodeConfig config = cluster.config();
+    Path file = config.http().certificate();
+    if (!Files.exists(file)) {
+      create(file, config);
+    } else if (!names.isEmpty()) {
       throw ALREADY_EXISTS.exception(
-          "Certificate '%s' already exists. Remove it to create a new one.", file);
+          "Certificate '%s' already exists. Remove it to create one with other names.", file);
     }
-    Set<String> all = new LinkedHashSet<>(names == null ? List.of() : names);
-    all.addAll(cluster.config().certificateNames());
+    show(file);
+    return ExitCodes.OK;
+  }
+
+  private void create(Path file, NodeConfig config) throws IOException {
+    Set<String> all = new LinkedHashSet<>(names);
+    all.addAll(config.certificateNames());
     for (String name : all) {
       if (!name.matches("[A-Za-z0-9._:-]+")) {
         throw INVALID_ARGUMENT.exception(
@@ -62,21 +70,12 @@ public final class CertificateCommand {
       }
     }
     ServerCertificate.make(file, all);
-    output.progress("Created " + file + " for " + String.join(", ", all) + ".");
-    String export = cluster.config().node() + ".pem";
-    output.progress("Export it for clients: rulemaker cluster certificate show > " + export);
-    output.show(Map.of("file", file.toString(), "names", all));
+    output.console.warn("Created " + file + " for " + String.join(", ", all) + ".");
   }
 
-  @Command(
-      name = "show",
-      description =
-          "Print the certificate in PEM format, for use with --trust. Omits the key, and starts"
-              + " with the expiry time and fingerprint.")
-  void show(@Mixin Output output) throws CommandFailure {
-    output.rejectXml();
+  private void show(Path file) {
     try {
-      ServerCertificate certificate = ServerCertificate.read(cluster.config().http().certificate());
+      ServerCertificate certificate = ServerCertificate.read(file);
       String expires = certificate.chain().get(0).getNotAfter().toInstant().toString();
       String fingerprint = certificate.fingerprint();
       String pem = certificate.certificateChainPem();

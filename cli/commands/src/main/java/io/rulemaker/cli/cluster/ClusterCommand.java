@@ -46,7 +46,8 @@ import picocli.CommandLine.Option;
       InitCommand.class,
       InviteCommand.class,
       JoinCommand.class,
-      AddMemberCommand.class,
+      LinksCommand.class,
+      WatchdogCommand.class,
       AdoptCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
@@ -58,8 +59,9 @@ import picocli.CommandLine.Option;
     },
     description = {
       "Create a cluster, and manage its members, users and backups. To create one:",
-      "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 --now",
-      "  on each other host: run the join command that 'init' prints"
+      "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2",
+      "                      rulemaker cluster invite --now",
+      "  on each other host: run the join command that 'invite' prints"
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {

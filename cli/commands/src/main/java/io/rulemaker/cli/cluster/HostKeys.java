@@ -84,7 +84,7 @@ record HostKeys(NodeConfig config) {
       throw INVALID_ARGUMENT.exception(
           executor
               ? "'%s' is a member and cannot be an executor."
-              : "'%s' is not a member. Run 'rulemaker cluster add' first, or use --executor.",
+              : "'%s' is not a member. Add it with 'rulemaker cluster invite', or use --executor.",
           node);
     }
     if (list().stream()

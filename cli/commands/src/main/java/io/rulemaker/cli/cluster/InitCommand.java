@@ -4,19 +4,20 @@ import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /** Creates a cluster with this host as its first member. */
 @Command(
@@ -25,9 +26,8 @@ import picocli.CommandLine.Parameters;
         "Create a cluster with this host as its first member. Writes this host's"
             + " private key (readable only by root), node.yaml, and an initial configuration"
             + " that lists the nodes.")
-public final class InitCommand extends InvitationCommand {
-  private static final Path WATCHDOG = Path.of("/dev/watchdog");
-
+public final class InitCommand implements Callable<Integer> {
+  @ParentCommand private ClusterCommand cluster;
   @Mixin private Output output;
 
   @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the new cluster.")
@@ -61,17 +61,15 @@ public final class InitCommand extends InvitationCommand {
       paramLabel = "HOST[:PORT]",
       description =
           "Address of the witness for a two-member cluster: a third machine that runs 'rulemaker"
-              + " witness run'. The cluster then relies on watchdogs and needs no fence device.")
+              + " witness run'.")
   private String witness;
 
   @Mixin private BrokerOptions brokers;
   @Mixin private OptionChecks checks;
 
   @Override
-  void execute() throws CommandFailure {
+  public Integer call() throws CommandFailure {
     output.rejectXml();
-    checks.onlyIf(
-        now, "with --now; otherwise pass it to 'rulemaker cluster invite'", "--for", "--listen");
     boolean kafka = brokers.bus() instanceof Bus.Kafka;
     checks.onlyIf(kafka, "with --bootstrap", "--replication", "--bus-property");
     int port = kafka ? 0 : AddressArgumentParser.PORT;
@@ -80,33 +78,26 @@ public final class InitCommand extends InvitationCommand {
         (member, typed) ->
             sorted.put(member, String.join(",", AddressArgumentParser.read(member, typed, port))));
     String self = ClusterCommand.member(node, sorted.keySet());
-    boolean watchdog = witness != null && Files.exists(WATCHDOG);
-    write(self, sorted, watchdog);
-    List<String> advice = new ArrayList<>(advice(sorted.size(), watchdog));
-    if (witness != null) {
-      advice.add(
-          "On the witness:  rulemaker witness enroll " + new HostKeys(cluster.config()).own());
-    }
+    write(self, sorted);
+    List<String> advice = advice(sorted.size());
     output.progress("This host is " + self + ", the first member of cluster " + name + ".");
     advice.forEach(output::progress);
     String start = cluster.startCommand();
-    Object result = Map.of("cluster", name, "node", self, "advice", advice, "startCommand", start);
-    if (now) {
-      invite(output, others(cluster.config()), result);
-    } else {
-      String invite = ClusterCommand.launcher() + " cluster invite" + cluster.option();
-      output.show(
-          result, List.of("Start it:              " + start, "Let other hosts join:  " + invite));
-    }
+    String invite = ClusterCommand.launcher() + " cluster invite" + cluster.option();
+    output.show(
+        Map.of("cluster", name, "node", self, "advice", advice, "startCommand", start),
+        List.of("Start it:              " + start, "Let other hosts join:  " + invite));
+    return ExitCodes.OK;
   }
 
   /** Returns the steps that the operator must still take to make fencing work. */
-  private List<String> advice(int memberCount, boolean watchdog) {
-    if (witness != null && !watchdog) {
+  private List<String> advice(int memberCount) throws CommandFailure {
+    if (witness != null) {
       return List.of(
-          "Enable a watchdog on both members: modprobe softdog soft_margin=2, and 'watchdog: %s' in %s"
-              .formatted(WATCHDOG, cluster.file()));
-    } else if (witness == null && memberCount == 2) {
+          "On the witness:  rulemaker witness enroll " + new HostKeys(cluster.config()).own(),
+          "Once both members are online, configure fence devices or run '%s cluster watchdog enable'"
+              .formatted(ClusterCommand.launcher()));
+    } else if (memberCount == 2) {
       return List.of(
           ("A two-node cluster needs fence devices or a witness: run '%1$s witness run' on a third"
                   + " machine, then '%1$s cluster witness add HOST' on this host")
@@ -115,17 +106,14 @@ public final class InitCommand extends InvitationCommand {
     return List.of();
   }
 
-  private void write(String self, Map<String, String> sorted, boolean watchdog)
-      throws CommandFailure {
+  private void write(String self, Map<String, String> sorted) throws CommandFailure {
     Map<String, String> options = new LinkedHashMap<>();
     if (witness != null) {
       options.put("witness", ClusterWitnessCommand.lookUp(witness, sorted.size()).toString());
-      options.put("stonith-watchdog-timeout", "-1");
     }
     ClusterFiles.write(
         cluster.file(),
-        ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus())
-            + (watchdog ? "watchdog: " + WATCHDOG + "\n" : ""),
+        ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus()),
         brokers.containSecrets());
     cluster.begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
   }

@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,6 +78,11 @@ final class Invitation implements AutoCloseable {
         }
       }
     }
+
+    /** Returns the content of a file; empty if it is missing. */
+    String text(String name) {
+      return new String(files.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8);
+    }
   }
 
   private static final Welcome REJECTION =
@@ -87,6 +93,9 @@ final class Invitation implements AutoCloseable {
    * all versions.
    */
   static final FormatVersion FORMAT = new FormatVersion("join request", 1);
+
+  /** The name of the inviting host's node.yaml in {@link Welcome#files}. */
+  static final String NODE_YAML = "node.yaml";
 
   static final ObjectMapper JSON = new ObjectMapper();
 

@@ -1,6 +1,5 @@
 package io.rulemaker.cli.cluster;
 
-import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
@@ -10,12 +9,9 @@ import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.Arguments;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.node.config.NodeRole;
-import io.rulemaker.transport.Certificates;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.KeyList;
 import io.rulemaker.transport.identity.PublicNodeKey;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,39 +54,26 @@ public final class KeysCommand {
   }
 
   @Command(name = "list", description = "List each node's role, key state and expiry time.")
-  void list(@Mixin Output output) throws CommandFailure {
-    List<Row> rows = keys(output).list().stream().map(Row::of).toList();
-    output.show(rows, rows.stream().map(Row::line).toList());
-  }
-
-  @Command(
-      name = "show",
-      description = "Print the public key of this node, for use with 'cluster keys enroll'.")
-  void show(@Mixin Output output) throws CommandFailure {
-    String key = keys(output).own().toString();
-    output.show(Map.of("key", key), key);
-  }
-
-  @Command(
-      name = "create",
-      description =
-          "Create a new key for this node if its key file was lost. Then admit the node"
-              + " with 'cluster keys enroll' on a member.")
-  void create(@Mixin Output output) throws CommandFailure {
-    HostKeys keys = keys(output);
-    Path file = cluster.config().key();
-    if (Files.exists(file)) {
-      throw ALREADY_EXISTS.exception(
-          "'%s' already exists. To replace it, run 'rulemaker cluster keys rotate'.", file);
+  void list(
+      @Mixin Output output,
+      @Option(
+              names = "--own",
+              description =
+                  "Print only the public key of this node, for 'witness enroll' or 'cluster keys enroll'.")
+          boolean own)
+      throws CommandFailure {
+    if (own) {
+      String key = keys(output).own().toString();
+      output.show(Map.of("key", key), key);
+    } else {
+      List<Row> rows = keys(output).list().stream().map(Row::of).toList();
+      output.show(rows, rows.stream().map(Row::line).toList());
     }
-    keys.create(Certificates.newKeyPair(), keys.list());
-    String enroll = keys.enrollCommand();
-    output.show(Map.of("enrollCommand", enroll), "Enroll the key on a member: " + enroll);
   }
 
   @Command(
       name = "enroll",
-      description = "Admit a node with the given public key, and revoke its previous key.")
+      description = "Admit a node that was restored from a backup, and revoke its previous key.")
   void enroll(
       @Mixin Output output,
       @Option(names = "--executor", description = "Admit the node as an executor.")
@@ -98,7 +81,7 @@ public final class KeysCommand {
       @Parameters(
               paramLabel = "KEY",
               description =
-                  "Public key of the node to admit, as printed by 'cluster keys show' on that node.")
+                  "Public key of the node to admit, as printed by 'cluster restore' on that node.")
           String text)
       throws CommandFailure {
     PublicNodeKey key = Arguments.publicKey(text);

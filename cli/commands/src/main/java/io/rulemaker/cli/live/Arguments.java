@@ -93,7 +93,7 @@ public final class Arguments {
         .orElseThrow(
             () ->
                 INVALID_ARGUMENT.exception(
-                    "Invalid key '%s': expected the output of 'rulemaker cluster keys show'.",
+                    "Invalid key '%s': expected the output of 'rulemaker cluster keys list --own'.",
                     text));
   }
 }

@@ -2,7 +2,6 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.status.LinkStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,18 +62,5 @@ public final class MemberCommands extends ClusterChangeCommand {
                   "Confirm the recovery, and accept that recent configuration changes may be lost.")
           boolean force) {
     session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
-  }
-
-  @Command(
-      name = "links",
-      description = {
-        "Show which nodes this node can reach over each network link. There are multiple links if"
-            + " node.yaml lists multiple addresses per member.",
-        "For a member that is not connected, show its expected address and the result of the last"
-            + " connection attempt."
-      })
-  static void links(@Mixin LiveSession session) {
-    LinkStatus links = session.admin().cluster().links();
-    session.output.show(links, () -> links.lines().forEach(session::line), links::xml);
   }
 }

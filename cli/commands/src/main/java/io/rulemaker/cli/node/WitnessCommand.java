@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
           + " witness votes for only one of them. It runs on a third machine, needs very few"
           + " resources, and serves the clusters that you enroll.",
       "  on the third machine:  rulemaker witness run",
-      "  on either member:      rulemaker cluster keys show",
+      "  on either member:      rulemaker cluster keys list --own",
       "  on the third machine:  rulemaker witness enroll KEY",
       "  on either member:      rulemaker cluster witness add HOST"
     })
@@ -66,7 +66,7 @@ public final class WitnessCommand {
       @Parameters(
               paramLabel = "KEY",
               description =
-                  "Public key of a member, as printed by 'cluster keys show' on that member.")
+                  "Public key of a member, as printed by 'cluster keys list --own' on that member.")
           String key) {
     output.rejectXml();
     try {

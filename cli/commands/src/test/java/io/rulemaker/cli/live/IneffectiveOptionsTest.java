@@ -28,9 +28,7 @@ class IneffectiveOptionsTest extends LiveConnectionTest {
     "resource where web --here --on n2, --here and --on cannot be combined",
     "status --simple --watch, --watch applies only without --simple",
     "status --simple -A, --show-attrs applies only without --simple",
-    "cluster join 127.0.0.1:1 CODE --node b, --node applies only with --from",
-    "cluster join 127.0.0.1:1 CODE --role executor, --role applies only with --from",
-    INIT + " --for 1m, --for applies only with --now",
+    "cluster links --dry-run, --dry-run applies only with new addresses",
     INIT + " --bus-property a=b, --bus-property applies only with --bootstrap",
     INIT + " --replication 1, --replication applies only with --bootstrap"
   })

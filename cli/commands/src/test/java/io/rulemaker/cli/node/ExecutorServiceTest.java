@@ -78,18 +78,13 @@ class ExecutorServiceTest {
       init.addAll(List.of("--bootstrap", broker.address(), "--replication", "1"));
     }
     run(first, init);
-    String invitation = first.config().getParent().toString();
-    List<String> join = List.of("cluster", "join", "--from", invitation);
-    run(nodes.get("v2"), join);
     first.admit(nodes.get("v2"));
     for (String executor : List.of("x1", "x2")) {
-      List<String> words = new ArrayList<>(join);
-      words.addAll(List.of("--role", "executor"));
-      if (!brokers) {
-        words.addAll(List.of("--address", "127.0.0.1:" + FreePorts.one()));
+      if (brokers) {
+        first.admit(nodes.get(executor));
+      } else {
+        first.admit(nodes.get(executor), "--address", "127.0.0.1:" + FreePorts.one());
       }
-      run(nodes.get(executor), words);
-      first.admit(nodes.get(executor));
     }
     for (TestNode node : nodes.values()) {
       String yaml = Files.readString(node.config());

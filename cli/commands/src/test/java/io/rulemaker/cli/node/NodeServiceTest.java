@@ -65,17 +65,13 @@ class NodeServiceTest {
       members.add(name + "=127.0.0.1:" + FreePorts.one());
     }
     for (TestNode node : nodes) {
-      List<String> words = new ArrayList<>(List.of("cluster"));
       if (node == nodes.get(0)) {
-        words.addAll(List.of("init", "demo"));
+        List<String> words = new ArrayList<>(List.of("cluster", "init", "demo"));
         words.addAll(members);
         words.addAll(List.of("--data", node.data().toString()));
+        words.addAll(List.of("--node", node.name, "--config", node.config().toString()));
+        node.run(words.toArray(String[]::new));
       } else {
-        words.addAll(List.of("join", "--from", nodes.get(0).config().getParent().toString()));
-      }
-      words.addAll(List.of("--node", node.name, "--config", node.config().toString()));
-      node.run(words.toArray(String[]::new));
-      if (node != nodes.get(0)) {
         nodes.get(0).admit(node);
       }
       String yaml =

@@ -76,10 +76,7 @@ class RestartGuardTest {
     TestNode executor = create("x1");
     String data = node.data().toString();
     setUp(node, "init", "demo", "p1=127.0.0.1:" + FreePorts.one(), "--data", data);
-    String invitation = node.config().getParent().toString();
-    String address = "127.0.0.1:" + FreePorts.one();
-    setUp(executor, "join", "--from", invitation, "--role", "executor", "--address", address);
-    node.admit(executor);
+    node.admit(executor, "--address", "127.0.0.1:" + FreePorts.one());
     for (TestNode each : nodes) {
       String yaml = read(each.config()).replace(data, each.data().toString());
       Files.writeString(each.config(), yaml + "\nsocket: " + each.socket() + "\n");

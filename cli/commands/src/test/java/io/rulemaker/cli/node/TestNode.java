@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.Main;
+import io.rulemaker.cli.TestInvitation;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.fixtures.ClassArchive;
 import io.rulemaker.fixtures.FreePorts;
@@ -199,16 +200,12 @@ final class TestNode {
     }
   }
 
-  /** Enrolls the key of a node that has joined with {@code --from}. */
-  void admit(TestNode other) throws IOException {
-    String key =
-        other.run("cluster", "keys", "show", "--config", other.config().toString()).strip();
-    boolean executor = Files.readString(other.config()).contains("role: executor");
-    List<String> words =
-        new ArrayList<>(List.of("cluster", "keys", "enroll", key, "--config=" + config()));
-    if (executor) {
-      words.add("--executor");
-    }
-    run(words.toArray(String[]::new));
+  /** Invites another node, and joins it with the given options. */
+  void admit(TestNode other, String... options) throws IOException {
+    TestInvitation invitation = new TestInvitation(config(), other.name);
+    List<String> words = new ArrayList<>(List.of("cluster", "join", "--config=" + other.config()));
+    words.addAll(List.of(invitation.arguments(options)));
+    other.run(words.toArray(String[]::new));
+    invitation.awaitJoined();
   }
 }

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,15 +141,6 @@ log-level: info
       store.store(document);
     } catch (StoreException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
-    }
-  }
-
-  /** Returns whether a file is not world-readable. */
-  public static boolean isSecret(Path file) throws CommandFailure {
-    try {
-      return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read '" + file + "': " + e, e);
     }
   }
 

@@ -36,7 +36,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   public static ServerCertificate read(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException(
-          "'" + file + "' does not exist; 'rulemaker cluster certificate make' creates it");
+          "'" + file + "' does not exist; 'rulemaker cluster certificate' creates it");
     }
     String text = SecretFile.read(file);
     try {

@@ -71,7 +71,7 @@ final class GuestCluster implements AutoCloseable {
    */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);
-    String key = lab.run(host, "rulemaker", "cluster", "keys", "show").strip();
+    String key = lab.run(host, "rulemaker", "cluster", "keys", "list", "--own").strip();
     LabIo.run("enroll the cluster", () -> witness.enroll(PublicNodeKey.parse(key).orElseThrow()));
     String address = PeerLink.WITNESS + "=" + witness.address();
     lab.run(host, "rulemaker", "property", "set", address, "stonith-watchdog-timeout=10s");

@@ -11,7 +11,13 @@ final class Invitations {
 
   /** Joins all other members using the invitation codes printed on the first host. */
   static void join(Lab lab, String first) throws LabException {
-    lab.script(first, "setsid rulemaker cluster invite > /tmp/invited 2>&1 < /dev/null &");
+    join(lab, first, "");
+  }
+
+  /** Joins the hosts that the arguments of {@code cluster invite} select. */
+  static void join(Lab lab, String first, String arguments) throws LabException {
+    String invite = "setsid rulemaker cluster invite " + arguments;
+    lab.script(first, ": > /tmp/invited; " + invite + " > /tmp/invited 2>&1 < /dev/null &");
     WebCluster.await(
         "the invitation codes are printed",
         LIMIT_MS,

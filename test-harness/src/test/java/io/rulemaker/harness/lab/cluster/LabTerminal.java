@@ -34,9 +34,9 @@ final class LabTerminal {
    */
   void run(HostCommand command) throws LabException {
     String text = command.text();
-    if (text.matches("rulemaker cluster (invite|add|init .*--now).*")) {
+    if (text.matches("rulemaker cluster (invite|init).*")) {
       invite(command);
-    } else if (text.equals("rulemaker cluster keys show")) {
+    } else if (text.equals("rulemaker cluster keys list --own")) {
       key = lab.script(command.host(), text).strip();
     } else {
       String quiet = " > /tmp/typed 2>&1 || { tr '\\n' ' ' < /tmp/typed >&2; false; }";
@@ -49,7 +49,7 @@ final class LabTerminal {
 
   private void invite(HostCommand command) throws LabException {
     String ended = "; echo ended $?) > /tmp/invitation 2>&1 < /dev/null &";
-    lab.script(command.host(), "(setsid " + command.text() + ended);
+    lab.script(command.host(), ": > /tmp/invitation; (setsid " + command.text() + ended);
     WebCluster.await(
         "'" + command.text() + "' prints its invitations",
         LIMIT_MS,

@@ -61,7 +61,8 @@ class MembersDocumentLabTest {
       lab.run(host.name(), "dpkg", "--install", "/shared/rulemaker.deb");
     }
     type(
-        "s1# rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 s3=10.0.0.3 --now",
+        "s1# rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 s3=10.0.0.3",
+        "s1# rulemaker cluster invite --now",
         "s2# rulemaker cluster join CODE",
         "s3# rulemaker cluster join CODE");
     lab.write("s1", "/tmp/web.crm", "644", CONFIGURATION);

@@ -57,7 +57,7 @@ class MembersLabTest {
 
   private void add(String asked, String host) throws LabException {
     cluster.lab().powerOn(host);
-    join(asked, "rulemaker cluster add " + host, host);
+    join(asked, "rulemaker cluster invite --member " + host, host);
     cluster.await(host + " has its vote", () -> hasVote(host));
     cluster.settle();
   }

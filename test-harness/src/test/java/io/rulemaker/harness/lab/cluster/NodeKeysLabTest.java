@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.controller.Event;
 import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.harness.lab.Lab;
@@ -12,7 +13,13 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
+import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -131,16 +138,23 @@ class NodeKeysLabTest {
 
   private void joinAsExecutorWithOldFiles(boolean kafka) throws LabException {
     String own = lab.plan().address(lab.plan().hosts().get(2), 0);
-    lab.script(
-        "web3",
-        """
-        lab-service stop
-        rulemaker cluster destroy --yes
-        rulemaker cluster join --from /tmp/etc --role executor --node ghost %s
-        : > %s
-        lab-service start
-        """
-            .formatted(kafka ? "" : "--address " + own + ":7800", LOG));
+    lab.script("web3", "lab-service stop; rulemaker cluster destroy --yes");
+    String identity = "node: ghost\nrole: executor" + (kafka ? "" : "\naddress: " + own + ":7800");
+    String yaml = read("web3", "/tmp/etc/node.yaml").replaceFirst("(?m)^node:.*$", identity);
+    lab.write("web3", "/etc/rulemaker/node.yaml", "600", yaml);
+    // The host enrolls a key of its own making in its copy of the key list.
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      KeyList old = KeyList.parse(read("web3", "/tmp/etc/" + KeyFiles.LIST));
+      KeyFiles forged = new KeyFiles(directory.path().resolve(KeyFiles.KEY));
+      NodeKey key = NodeKey.create(old.cluster().orElseThrow(), "ghost", Certificates.newKeyPair());
+      forged.create(key, EnrolledKey.EXECUTOR, old);
+      lab.write("web3", KEY, "600", Files.readAllBytes(forged.key()));
+      lab.write(
+          "web3", "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(forged.list()));
+    } catch (IOException e) {
+      throw new LabException("cannot create the key", e);
+    }
+    lab.script("web3", ": > " + LOG + "; lab-service start");
     awaitLog("web3", "Connected members");
     cluster.await(
         "a member rejects the executor",

@@ -124,7 +124,8 @@ class PackageLabTest {
         host,
         """
         rpm --install --nodeps /shared/rulemaker.rpm
-        rulemaker cluster init demo web1=192.168.1.24 --now
+        rulemaker cluster init demo web1=192.168.1.24
+        systemctl enable --now rulemaker
         """);
     settle();
     BareHosts.share(lab, BareHosts.packaged("rulemaker-commands-.*", "rpm"), "commands.rpm");

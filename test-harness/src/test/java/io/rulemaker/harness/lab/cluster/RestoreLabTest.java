@@ -138,7 +138,7 @@ class RestoreLabTest {
   }
 
   private static String key(Lab lab, String host) throws LabException {
-    return lab.run(host, "rulemaker", "cluster", "keys", "show").strip();
+    return lab.run(host, "rulemaker", "cluster", "keys", "list", "--own").strip();
   }
 
   private static void enroll(Lab lab, String host, String on) throws LabException {

@@ -137,7 +137,8 @@ class SbdLabTest {
         systemctl start rulemaker-sbd
         test -z "$(pgrep -x sbd)"
         printf '%s' >> /etc/default/sbd
-        rulemaker cluster init demo node1=10.77.0.1 --now
+        rulemaker cluster init demo node1=10.77.0.1
+        systemctl enable --now rulemaker
         """
             .formatted(settings));
     cluster.await("node1 becomes leader", () -> status("node1").contains("Current DC: node1"));

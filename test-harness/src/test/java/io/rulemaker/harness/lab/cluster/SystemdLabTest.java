@@ -86,7 +86,8 @@ class SystemdLabTest {
     lab.write(HOST, "/etc/init.d/web", "755", WEB_SCRIPT);
     lab.write(HOST, "/tmp/site.crm", "644", CONFIGURATION);
     String member = HOST + "=" + lab.plan().host(HOST).address();
-    lab.run(HOST, "rulemaker", "cluster", "init", "demo", member, "--now");
+    lab.run(HOST, "rulemaker", "cluster", "init", "demo", member);
+    lab.run(HOST, "systemctl", "enable", "--now", "rulemaker");
     cluster.settle();
     String file = lab.file(HOST, "/tmp/site.crm").toString();
     cluster.command(HOST, "configure", "load", file, "--force");
