@@ -32,11 +32,6 @@ final class ReconnectingConnection implements LiveConnection {
     return current().isOnThisMachine();
   }
 
-  @Override
-  public boolean isDraft() {
-    return current().isDraft();
-  }
-
   private LiveConnection current() {
     if (current == null) {
       current = connector.get();

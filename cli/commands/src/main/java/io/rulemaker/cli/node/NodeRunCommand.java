@@ -1,6 +1,5 @@
 package io.rulemaker.cli.node;
 
-
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;

@@ -184,13 +184,11 @@ public final class ChangeContext {
         }
         return;
       }
-      if (!connection.isDraft()) {
-        IntegrityCheck.require(state::cib, edit.result());
-        if (validation == Validation.FULL) {
-          validate(state, edit.result(), attempt == 1);
-        } else if (validation == Validation.STEP) {
-          new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
-        }
+      IntegrityCheck.require(state::cib, edit.result());
+      if (validation == Validation.FULL) {
+        validate(state, edit.result(), attempt == 1);
+      } else if (validation == Validation.STEP) {
+        new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
       Command command =

@@ -128,9 +128,4 @@ final class Preview implements LiveConnection {
   public boolean isOnThisMachine() {
     return live.isOnThisMachine();
   }
-
-  @Override
-  public boolean isDraft() {
-    return live.isDraft();
-  }
 }

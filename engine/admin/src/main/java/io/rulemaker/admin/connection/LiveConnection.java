@@ -44,11 +44,6 @@ public interface LiveConnection extends AutoCloseable {
     return false;
   }
 
-  /** Returns whether this connection is a draft, whose changes are validated only on commit. */
-  default boolean isDraft() {
-    return false;
-  }
-
   @Override
   default void close() {}
 }

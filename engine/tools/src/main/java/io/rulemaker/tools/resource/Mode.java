@@ -1,6 +1,5 @@
 package io.rulemaker.tools.resource;
 
-
 /** The commands of {@code crm_resource}. If a command line has several, the last one wins. */
 enum Mode {
   LIST("-L --list", "Show all resources and their state (default)."),
