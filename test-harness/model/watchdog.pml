@@ -6,7 +6,7 @@
  * With -DSURVIVOR it is healthy, and must not be reset during the slowest election.
  */
 
-/* Durations, in ticks of 50 ms, as in FailureTimeout. */
+/* Durations, in ticks of 50 ms, as in LossDetection. */
 #ifndef LEASE
 #define LEASE 20
 #endif

@@ -17,7 +17,7 @@ import io.rulemaker.harness.lab.cluster.SafetyFault;
 import io.rulemaker.harness.lab.cluster.SafetyTestRun;
 import io.rulemaker.harness.lab.cluster.ToolsBenchmark;
 import io.rulemaker.harness.lab.cluster.WebCluster;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
       description =
           "Set loss-detection, or Corosync's token timeout, in milliseconds (default: that of the"
               + " stack).")
-  private Long failureTimeoutMs;
+  private Long lossDetectionMs;
 
   @Option(
       names = "--brokers",
@@ -174,7 +174,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
     checks.onlyIf(safety || tools, "to the safety benchmark and the timings", "--runs");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
     checks.atLeast(1, "--runs", "--seconds", "--busy", "--brokers");
-    checks.between(FailureTimeout.MIN_MS, FailureTimeout.MAX_MS, "--loss-detection");
+    checks.between(LossDetection.MIN_MS, LossDetection.MAX_MS, "--loss-detection");
     checkEvidence(evidence);
     List<SafetyFault> faults = faults();
     checks.onlyIf(
@@ -237,9 +237,9 @@ final class LabBenchCommand extends TemporaryLabCommand {
             .formatted(
                 benchmark,
                 cluster.stack().name(),
-                failureTimeoutMs == null
+                lossDetectionMs == null
                     ? "default timeouts"
-                    : "loss detection time " + failureTimeoutMs + " ms",
+                    : "loss detection time " + lossDetectionMs + " ms",
                 plan.members().size(),
                 executors == 0 ? "" : " and " + executors + " executors"));
     return cluster;
@@ -278,9 +278,9 @@ final class LabBenchCommand extends TemporaryLabCommand {
 
   private ClusterStack stack() throws CommandFailure {
     ClusterStack stack = defaultStack();
-    return failureTimeoutMs == null
+    return lossDetectionMs == null
         ? stack
-        : stack.failureTimeout(Duration.ofMillis(failureTimeoutMs));
+        : stack.lossDetection(Duration.ofMillis(lossDetectionMs));
   }
 
   private ClusterStack defaultStack() throws CommandFailure {

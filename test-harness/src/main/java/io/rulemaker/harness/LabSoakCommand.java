@@ -66,7 +66,7 @@ final class LabSoakCommand extends TemporaryLabCommand {
     requireLab(false);
     Lab.removeAbandoned();
     RulemakerStack stack = kafka ? new RulemakerStack(brokerClassPath(), 1) : new RulemakerStack();
-    stack.failureTimeout(Duration.ofMillis(LabSoak.FAILURE_TIMEOUT_MS));
+    stack.lossDetection(Duration.ofMillis(LabSoak.LOSS_DETECTION_MS));
     LabPlan plan = LabPlan.temporary("soak", WebCluster.hosts(3), 512, List.of(launcher()));
     try (WebCluster cluster = WebCluster.start(plan, stack, 26)) {
       Evidence collector = new Evidence(cluster, evidence);

@@ -86,8 +86,8 @@ public final class CamelClusterLink implements ClusterLink {
   }
 
   @Override
-  public void setFailureTimeout(int ms) {
-    channel.setFailureTimeout(ms);
+  public void setLossDetection(int ms) {
+    channel.setLossDetection(ms);
   }
 
   @Override

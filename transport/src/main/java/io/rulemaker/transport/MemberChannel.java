@@ -52,8 +52,8 @@ public interface MemberChannel extends AutoCloseable {
   /** Replaces the list of members; see {@link ClusterLink#know}. */
   default void know(Map<String, List<String>> members) {}
 
-  /** Changes the timeout of the failure detector; see {@link ClusterLink#setFailureTimeout}. */
-  default void setFailureTimeout(int ms) {}
+  /** Changes the timeout of the failure detector; see {@link ClusterLink#setLossDetection}. */
+  default void setLossDetection(int ms) {}
 
   /** Sets whether this member is the leader; see {@link ClusterLink#lead}. */
   default void lead(boolean leads) {}

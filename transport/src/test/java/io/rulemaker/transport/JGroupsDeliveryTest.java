@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests message delivery between connected members, with one and two addresses per member. */
 class JGroupsDeliveryTest {
   /** Keeps a busy host from excluding a member, which would drop the messages to that member. */
-  private static final int FAILURE_TIMEOUT_MS = 60_000;
+  private static final int LOSS_DETECTION_MS = 60_000;
 
   private static PeerGroup group(int links) {
-    return new PeerGroup(TestKeys.temporary(), links, Set.of(), FAILURE_TIMEOUT_MS);
+    return new PeerGroup(TestKeys.temporary(), links, Set.of(), LOSS_DETECTION_MS);
   }
 
   @ParameterizedTest

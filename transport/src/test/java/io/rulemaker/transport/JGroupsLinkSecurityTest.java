@@ -277,7 +277,7 @@ class JGroupsLinkSecurityTest {
 
   private static LinkSettings settings(String address, Path key) {
     return new LinkSettings(
-        "a", "test", List.of(address), Map.of(), key, LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+        "a", "test", List.of(address), Map.of(), key, LinkSettings.DEFAULT_LOSS_DETECTION_MS);
   }
 
   @Test
@@ -374,7 +374,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void rejectsTooShortFailureTimeout() {
+  void rejectsTooShortLossDetection() {
     assertEquals(
         "loss-detection of 100 ms is below the minimum of 300 ms: a busy host"
             + " would be declared lost",

@@ -42,7 +42,7 @@ abstract class JGroupsLinkTests {
   JGroupsLinkTests(int links) {
     group =
         new PeerGroup(
-            TestKeys.temporary(), links, Set.of("c"), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+            TestKeys.temporary(), links, Set.of("c"), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
   }
 
   @BeforeAll
@@ -117,20 +117,20 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void appliesNewFailureTimeoutWhileConnected() throws Exception {
-    setFailureTimeout(60_000);
+  void appliesNewLossDetectionWhileConnected() throws Exception {
+    setLossDetection(60_000);
     int mark = peer("a").mark();
     peer("c").signal("STOP");
     Thread.sleep(2_500); // Wait more than twice the previous timeout.
     List<Peer.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
-    setFailureTimeout(LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+    setLossDetection(LinkSettings.DEFAULT_LOSS_DETECTION_MS);
 
     assertEquals(List.of(), seen.stream().filter(line -> line.text().startsWith("VIEW")).toList());
     detectsFrozenMemberAndItsRecovery();
   }
 
-  private void setFailureTimeout(int ms) throws Exception {
+  private void setLossDetection(int ms) throws Exception {
     for (Peer peer : peers.values()) {
       int mark = peer.mark();
       peer.sendCommand("timeout " + ms);

@@ -19,7 +19,7 @@ final class PeerGroup implements AutoCloseable {
 
   /** Creates a group whose members have one address each, and run in this process. */
   PeerGroup(TestKeys keys) {
-    this(keys, 1, Set.of(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+    this(keys, 1, Set.of(), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
   }
 
   /**

@@ -96,7 +96,7 @@ final class PeerMain implements ClusterLink.Listener {
     switch (words[0]) {
       case "lead" -> link.lead(Boolean.parseBoolean(words[1]));
       case "timeout" -> {
-        link.setFailureTimeout(Integer.parseInt(words[1]));
+        link.setLossDetection(Integer.parseInt(words[1]));
         print("TIMEOUT " + words[1]);
       }
       case "confirm" -> link.confirm(() -> print("DID " + words[1]));

@@ -21,7 +21,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.WatchdogStatus;
 import io.rulemaker.scheduler.config.ClusterProperties;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
@@ -116,7 +116,7 @@ public final class WatchdogChanges {
       Reply.State state, Map<String, WatchdogStatus> members, long timeoutMs) {
     ConfigurationEdit edit = enable(new ConfigurationEdit(state.cib()), timeoutMs, "-1");
     Element enabled = Cibs.with(state.cib(), edit.property("have-watchdog", "true").result());
-    List<String> problems = new ArrayList<>(TimeoutCheck.errors(enabled, FailureTimeout.MIN_MS));
+    List<String> problems = new ArrayList<>(TimeoutCheck.errors(enabled, LossDetection.MIN_MS));
     Cluster cluster = Cibs.observe(enabled);
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
     if (coverage.lacksThirdVote()) {

@@ -2,7 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.transition.ConcurrencyLimits;
@@ -40,7 +40,7 @@ record Settings(Options options) {
   long watchdogWaitMs(WatchdogPromise promise, boolean witnessPair) {
     WatchdogOptions watchdog = watchdog();
     // The node may already use a longer loss detection time than the one in its recorded promise.
-    long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
+    long leaseMs = LossDetection.configured(options.texts::get).map(LossDetection::ms).orElse(0L);
     long waitMs =
         Math.max(promise.extendedToLease(leaseMs).waitMs(witnessPair), watchdog.minWaitMs());
     return watchdog.isActive() ? waitMs : 0;

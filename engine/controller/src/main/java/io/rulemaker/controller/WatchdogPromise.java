@@ -2,7 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +80,7 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
 
   /** Returns how long after the start of fencing the member is certain to have reset, in ms. */
   long waitMs(boolean witnessPair) {
-    return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs, witnessPair);
+    return new LossDetection(leaseMs).watchdogWaitMs(deviceMs, witnessPair);
   }
 
   /** Returns the value of {@link #ATTRIBUTE}. */

@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -155,7 +155,7 @@ public sealed interface MemberMessage extends Message {
       boolean watchdogsReleased)
       implements MemberMessage {
     public Heartbeat {
-      if (!FailureTimeout.isValid(leaseMs)) {
+      if (!LossDetection.isValid(leaseMs)) {
         throw new Require.InvalidFieldException("invalid loss detection time '" + leaseMs + "'");
       }
       Require.term(term, "term");

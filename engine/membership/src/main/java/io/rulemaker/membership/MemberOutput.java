@@ -12,7 +12,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 
 /** The outputs of a member, which must be executed in order. */
@@ -174,5 +174,5 @@ public sealed interface MemberOutput {
   record SaveMembers(Members members) implements MemberOutput {}
 
   /** Applies a new cluster-wide loss detection time to the failure detector of the bus. */
-  record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}
+  record SetLossDetection(LossDetection timeout) implements MemberOutput {}
 }

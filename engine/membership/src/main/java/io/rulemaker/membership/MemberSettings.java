@@ -2,7 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Map;
  * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
  * @param leaseMs the loss detection time from this node's own file, in ms; see {@link
- *     FailureTimeout}. It applies only while the cluster configuration sets no loss detection time.
+ *     LossDetection}. It applies only while the cluster configuration sets no loss detection time.
  * @param minLeaseMs the shortest loss detection time that the bus supports, in ms
  * @param zone the time zone that this node records as leader if the configuration has none
  * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
@@ -35,14 +35,7 @@ public record MemberSettings(
       String node, String cluster, QuorumCounter.Settings quorum, long leaseMs, String instance) {
 
     this(
-        node,
-        cluster,
-        quorum,
-        Map.of(),
-        leaseMs,
-        FailureTimeout.MIN_MS,
-        ZoneId.of("UTC"),
-        instance);
+        node, cluster, quorum, Map.of(), leaseMs, LossDetection.MIN_MS, ZoneId.of("UTC"), instance);
   }
 
   /** Returns the initial members, as listed in the node's own file. */

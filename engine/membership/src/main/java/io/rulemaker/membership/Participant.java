@@ -1,7 +1,7 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.controller.port.SelfFencing;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,8 +34,8 @@ public interface Participant {
   default void setWallOffsetMs(long offsetMs) {}
 
   /** Returns the loss detection time that this node currently uses. */
-  default FailureTimeout failureTimeout() {
-    return FailureTimeout.DEFAULT;
+  default LossDetection lossDetection() {
+    return LossDetection.DEFAULT;
   }
 
   /** Returns the leader that this member is or follows; empty during an election. */

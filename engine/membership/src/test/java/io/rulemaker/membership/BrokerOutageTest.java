@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -149,7 +149,7 @@ class BrokerOutageTest {
     three.run(3 * ScriptedCluster.LEASE_MS);
     assertEquals(Set.of("a"), three.nodesOf("db"));
 
-    three.run(FailureTimeout.DEFAULT.reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
+    three.run(LossDetection.DEFAULT.reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
     assertEquals(Set.of(), three.nodesOf("db"));
   }
 

@@ -15,7 +15,7 @@ import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
  * random events. Records the outputs of its members for assertions.
  */
 final class ScriptedCluster implements Watcher {
-  static final long LEASE_MS = FailureTimeout.DEFAULT.ms();
+  static final long LEASE_MS = LossDetection.DEFAULT.ms();
   static final long ISOLATION_TIMEOUT_MS = 30_000;
   private static final long START_MS = 1_767_225_600_000L;
   private static final PolicySet POLICIES = PolicySet.builtIn();

@@ -17,7 +17,7 @@ import io.rulemaker.node.diagnostics.HostReports;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.CamelClusterLink;
 import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.witness.WitnessLink;
@@ -118,8 +118,8 @@ final class NodeNetwork implements ClusterLink.Listener {
         });
   }
 
-  void setFailureTimeout(FailureTimeout timeout) {
-    link.setFailureTimeout((int) timeout.ms());
+  void setLossDetection(LossDetection timeout) {
+    link.setLossDetection((int) timeout.ms());
     witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
   }
 

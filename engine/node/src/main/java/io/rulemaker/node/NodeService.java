@@ -55,7 +55,7 @@ import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.node.tools.ServiceTools;
 import io.rulemaker.node.tools.ToolServer;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -112,7 +112,7 @@ public final class NodeService {
 
   private final HttpsSwitch https;
 
-  private volatile FailureTimeout failureTimeout;
+  private volatile LossDetection lossDetection;
   private volatile Members membersToSave;
 
   /**
@@ -135,7 +135,7 @@ public final class NodeService {
     SbdGuard.requireSeparateWatchdog(config.watchdog());
 
     Participant member = participant(document);
-    this.failureTimeout = member.failureTimeout();
+    this.lossDetection = member.lossDetection();
     this.loop =
         new MemberLoop(
             member, clocks.monotonic(), timers, this::handle, this::setLeader, this::abort);
@@ -174,7 +174,7 @@ public final class NodeService {
         new StorageProbe(
             config.data().resolve("cib"),
             publisher(SafetyWarning.STORAGE_ATTRIBUTE),
-            () -> failureTimeout);
+            () -> lossDetection);
     this.sbd = new SbdGuard(current, publisher(SbdReport.ATTRIBUTE), config.runtimePath("sbd"));
     this.restartGuard = new RestartGuard(config.runtimePath("running"));
 
@@ -269,7 +269,7 @@ public final class NodeService {
 
   private RuntimeFacts timings() {
     return new RuntimeFacts(
-        config.links(), failureTimeout.ms(), RuntimeFacts.UNKNOWN.fencingMs(), config.quorum());
+        config.links(), lossDetection.ms(), RuntimeFacts.UNKNOWN.fencingMs(), config.quorum());
   }
 
   private AttributePublisher publisher(String attribute) {
@@ -307,7 +307,7 @@ public final class NodeService {
               config.node(), clocks.wall(), current::unconfirmed, store, loop);
       timers.every(POLL_INTERVAL_MS, unconfirmed::check);
     }
-    useFailureTimeout(failureTimeout);
+    useLossDetection(lossDetection);
     disk.start();
     timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     queryTimers.after(0, ThreadPriority::setCompute);
@@ -339,25 +339,25 @@ public final class NodeService {
   private void sendStepHeartbeat() {
     // Cap the interval at the default, so that the timer does not fire too late after a long
     // loss detection time is lowered.
-    long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
+    long leaseMs = Math.min(lossDetection.ms(), LossDetection.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
   }
 
-  private void useFailureTimeout(FailureTimeout timeout) {
+  private void useLossDetection(LossDetection timeout) {
     LOG.info(
         "Using a loss detection time of {} (cluster property '{}')",
         timeout,
-        FailureTimeout.PROPERTY);
+        LossDetection.PROPERTY);
     int configuredMs = config.lossDetectionMs();
     if (configuredMs != timeout.ms() && configuredMs != config.bus().lossDetectionMs()) {
       LOG.warn(
           "Ignoring 'loss-detection: {}' in node.yaml: the cluster-wide value takes precedence."
               + " Remove the line, and use 'rulemaker property set loss-detection=...'",
-          new FailureTimeout(configuredMs));
+          new LossDetection(configuredMs));
     }
-    failureTimeout = timeout;
-    network.setFailureTimeout(timeout);
+    lossDetection = timeout;
+    network.setLossDetection(timeout);
     timeline.setFailureDetectionMs(timeout.ms());
   }
 
@@ -416,8 +416,8 @@ public final class NodeService {
     } else if (output instanceof MemberOutput.SaveMembers save) {
       membersToSave = save.members();
       timers.after(0, this::saveMembers);
-    } else if (output instanceof MemberOutput.SetFailureTimeout change) {
-      useFailureTimeout(change.timeout());
+    } else if (output instanceof MemberOutput.SetLossDetection change) {
+      useLossDetection(change.timeout());
     } else if (output instanceof MemberOutput.Publish publish) {
       EventLogger.effect(publish.effect());
     } else if (output instanceof MemberOutput.Alert alert) {

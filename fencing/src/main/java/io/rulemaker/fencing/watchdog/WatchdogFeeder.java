@@ -1,13 +1,13 @@
 package io.rulemaker.fencing.watchdog;
 
 import static io.rulemaker.fencing.watchdog.WatchdogState.NO_DEADLINE;
-import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_CLOSE_MARGIN_MS;
-import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_FEED_INTERVAL_MS;
+import static io.rulemaker.scheduler.config.LossDetection.WATCHDOG_CLOSE_MARGIN_MS;
+import static io.rulemaker.scheduler.config.LossDetection.WATCHDOG_FEED_INTERVAL_MS;
 
 import io.rulemaker.controller.port.SelfFencing;
 import io.rulemaker.controller.port.SelfFencing.Mode;
 import io.rulemaker.controller.port.SelfFencing.Standing;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -134,8 +134,8 @@ public final class WatchdogFeeder {
 
   /**
    * Arms, feeds or disarms the device as the self-fencing state requires. Call this every {@link
-   * FailureTimeout#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes
-   * a reset.
+   * LossDetection#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes a
+   * reset.
    *
    * @param queuedMs how long this call has waited for that thread. The grace period counts from
    *     before the wait, because the inputs that arrived since have not been processed.
@@ -171,7 +171,7 @@ public final class WatchdogFeeder {
    * deadline later than the other members assume. The stall is forgotten once the deadline is
    * extended by newer input.
    */
-  private void trackStalls(FailureTimeout timeout, boolean safe, long nowMs) {
+  private void trackStalls(LossDetection timeout, boolean safe, long nowMs) {
     long lateMs = nowMs - lastTickMs - WATCHDOG_FEED_INTERVAL_MS;
     lastTickMs = nowMs;
     if (lateMs > WATCHDOG_FEED_INTERVAL_MS) {

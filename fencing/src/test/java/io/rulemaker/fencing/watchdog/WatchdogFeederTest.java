@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.port.SelfFencing;
 import io.rulemaker.controller.port.SelfFencing.Mode;
 import io.rulemaker.controller.port.SelfFencing.Standing;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
     feeder.join();
 
-    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, FailureTimeout.DEFAULT), 0);
+    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, LossDetection.DEFAULT), 0);
 
     assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
     assertTrue(newProcess().appliedTimeoutMs().isEmpty());
@@ -230,7 +230,7 @@ class WatchdogFeederTest {
   /** Ticks without a leader until the device has expired, and returns when it was last fed. */
   private long lastFeedMs(WatchdogFeeder feeder) throws IOException {
     long fedMs = nowMs;
-    for (; nowMs < fedMs + 60_000; nowMs += FailureTimeout.WATCHDOG_FEED_INTERVAL_MS) {
+    for (; nowMs < fedMs + 60_000; nowMs += LossDetection.WATCHDOG_FEED_INTERVAL_MS) {
       fedMs = tick(feeder, Standing.ALONE).equals(FED) ? nowMs : fedMs;
     }
     return fedMs;
@@ -244,12 +244,12 @@ class WatchdogFeederTest {
   }
 
   private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
-    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, FailureTimeout.DEFAULT), queuedMs);
+    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, LossDetection.DEFAULT), queuedMs);
     return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
-    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, FailureTimeout.DEFAULT), queuedMs);
+    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, LossDetection.DEFAULT), queuedMs);
     return written();
   }
 

@@ -328,7 +328,7 @@ final class ReplayedCluster {
       boolean maySkip = fromMs - startMs >= UNSKIPPED_WAIT_MS && isClusterIdle();
       // Run long enough to include a heartbeat, which renews all leases before a skip.
       run(
-          Math.min(endMs - fromMs, Math.max(PAUSE_MS, cluster.failureTimeoutMs())),
+          Math.min(endMs - fromMs, Math.max(PAUSE_MS, cluster.lossDetectionMs())),
           before,
           "while waiting");
       if (decisions == known) {

@@ -10,7 +10,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class ScenarioInput {
               ? ClusterReader.read(Path.of(name), Status.NONE)
               : ClusterReader.parse(inline, name, Status.NONE);
       SchemaUpgrade.upgrade(document, notice -> {});
-      List<String> errors = TimeoutCheck.errors(document, FailureTimeout.MIN_MS);
+      List<String> errors = TimeoutCheck.errors(document, LossDetection.MIN_MS);
       if (!errors.isEmpty()) {
         throw new ScenarioException(name + ": " + errors.get(0), null);
       }

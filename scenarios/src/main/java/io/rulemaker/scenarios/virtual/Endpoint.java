@@ -142,7 +142,7 @@ public final class Endpoint {
   }
 
   private long lossDetectionMs() {
-    return network.remainingGraceMs() + random.lossMs(receiver.failureTimeoutMs());
+    return network.remainingGraceMs() + random.lossMs(receiver.lossDetectionMs());
   }
 
   /** Updates the view without a detection delay. */
@@ -192,7 +192,7 @@ public final class Endpoint {
    */
   void loseBrokers() {
     cancelPendingChanges();
-    time.after(receiver.failureTimeoutMs(), this::checkBrokers);
+    time.after(receiver.lossDetectionMs(), this::checkBrokers);
   }
 
   /** Rebuilds the view if the connection to the brokers has been lost or restored. */

@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -153,7 +153,7 @@ public class RandomChoices {
 
     @Override
     public long lossMs(long timeoutMs) {
-      boolean raised = timeoutMs > FailureTimeout.DEFAULT.ms();
+      boolean raised = timeoutMs > LossDetection.DEFAULT.ms();
       return raised ? Math.max(timing.lossMs(), timeoutMs) : timing.lossMs();
     }
 

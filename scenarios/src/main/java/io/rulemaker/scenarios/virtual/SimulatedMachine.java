@@ -16,7 +16,7 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.voter.Member;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class SimulatedMachine {
   private int bootCount;
   private boolean broken;
   private int powerLocks;
-  private long localFailureTimeoutMs = FailureTimeout.DEFAULT.ms();
+  private long localLossDetectionMs = LossDetection.DEFAULT.ms();
 
   /**
    * Creates a machine that is powered off.
@@ -127,8 +127,8 @@ public final class SimulatedMachine {
   }
 
   /** Sets {@code loss-detection} in the node file, in ms. Takes effect at the next start. */
-  public void setLocalFailureTimeout(long ms) {
-    localFailureTimeoutMs = ms;
+  public void setLocalLossDetection(long ms) {
+    localLossDetectionMs = ms;
   }
 
   public SimulatedWatchdog watchdog() {
@@ -333,7 +333,7 @@ public final class SimulatedMachine {
     String instance = name + "-" + cluster.nextIncarnation(name);
     log(() -> "service started as " + instance);
     MemberSettings settings =
-        new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
+        new MemberSettings(name, VirtualCluster.NAME, quorum, localLossDetectionMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
     service.take(new MemberInput.ResourcesInherited(List.copyOf(started.values())));
     if (wallOffsetMs() != 0) {

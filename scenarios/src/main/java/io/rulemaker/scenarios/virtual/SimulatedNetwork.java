@@ -3,7 +3,7 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ public final class SimulatedNetwork {
     boolean responds();
 
     /** Returns this service's loss detection time, in ms. */
-    long failureTimeoutMs();
+    long lossDetectionMs();
   }
 
   public SimulatedNetwork(VirtualTime time, RandomChoices random, Trace trace) {
@@ -159,9 +159,9 @@ public final class SimulatedNetwork {
   public void interruptBrokers(SortedMap<String, Long> durationsMs, boolean losesData) {
     long outageMs = Collections.min(durationsMs.values());
     long timeoutMs =
-        endpoints.stream().mapToLong(end -> end.receiver().failureTimeoutMs()).max().orElse(0);
+        endpoints.stream().mapToLong(end -> end.receiver().lossDetectionMs()).max().orElse(0);
     if (outageMs > timeoutMs / 2) {
-      long deadlineMs = time.nowMs() + outageMs + new FailureTimeout(timeoutMs).reconnectMs();
+      long deadlineMs = time.nowMs() + outageMs + new LossDetection(timeoutMs).reconnectMs();
       reconnectDeadlineMs = Math.max(reconnectDeadlineMs, deadlineMs);
     }
     if (losesData) {

@@ -13,7 +13,7 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   private void tickWatchdogRepeatedly() {
     tickWatchdog();
-    process.after(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, this::tickWatchdogRepeatedly);
+    process.after(LossDetection.WATCHDOG_FEED_INTERVAL_MS, this::tickWatchdogRepeatedly);
   }
 
   private void tickWatchdog() {
@@ -135,8 +135,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   @Override
-  public long failureTimeoutMs() {
-    return member.failureTimeout().ms();
+  public long lossDetectionMs() {
+    return member.lossDetection().ms();
   }
 
   @Override

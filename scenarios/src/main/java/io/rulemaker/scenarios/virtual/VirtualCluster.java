@@ -9,7 +9,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
@@ -200,12 +200,12 @@ public final class VirtualCluster {
   }
 
   /** Returns the longest loss detection time that a running service uses, in ms. */
-  public long failureTimeoutMs() {
+  public long lossDetectionMs() {
     return all().stream()
         .filter(SimulatedMachine::serves)
-        .mapToLong(machine -> machine.service().failureTimeoutMs())
+        .mapToLong(machine -> machine.service().lossDetectionMs())
         .max()
-        .orElse(FailureTimeout.DEFAULT.ms());
+        .orElse(LossDetection.DEFAULT.ms());
   }
 
   /** Resets and reboots a machine whose watchdog was not fed. */
@@ -402,7 +402,7 @@ public final class VirtualCluster {
    */
   private boolean isTooSlow() {
     long roundTripMs = network.delivery().maxRoundTripMs();
-    return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
+    return roundTripMs > LossDetection.MIN_MS / 2 && roundTripMs > lossDetectionMs() / 2;
   }
 
   /** Returns whether all nodes have been up and connected for {@code FAULT_FREE_PERIOD_MS}. */

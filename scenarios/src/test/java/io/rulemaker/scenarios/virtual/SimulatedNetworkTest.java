@@ -42,7 +42,7 @@ class SimulatedNetworkTest {
     }
 
     @Override
-    public long failureTimeoutMs() {
+    public long lossDetectionMs() {
       return 1_000;
     }
 

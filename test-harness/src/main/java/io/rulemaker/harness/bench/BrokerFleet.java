@@ -27,7 +27,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;
   private static final int PARTITIONS = 128;
-  private static final int LEASE_MS = KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+  private static final int LEASE_MS = KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
 
   private final int count;
   private final int lost;

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 final class BusMember {
   private static final int RESOURCES = 20;
-  private static final int JGROUPS_LEASE_MS = LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+  private static final int JGROUPS_LEASE_MS = LinkSettings.DEFAULT_LOSS_DETECTION_MS;
 
   private BusMember() {}
 
@@ -50,7 +50,7 @@ final class BusMember {
       throws InterruptedException, LinkException {
     BenchNetwork network = new BenchNetwork(each -> channel(bus, keys, each, members));
     int leaseMs =
-        bus.equals("jgroups") ? JGROUPS_LEASE_MS : KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+        bus.equals("jgroups") ? JGROUPS_LEASE_MS : KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(members.keySet()), false, false, false, null);
     network.attach(

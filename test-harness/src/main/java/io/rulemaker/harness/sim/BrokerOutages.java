@@ -12,7 +12,7 @@ import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -69,9 +69,9 @@ final class BrokerOutages implements Watcher {
       cluster.pass(random.between(0, 5_000));
       inject();
       while (cluster.network().isCut()) {
-        cluster.pass(cluster.failureTimeoutMs());
+        cluster.pass(cluster.lossDetectionMs());
       }
-      cluster.pass(2 * cluster.failureTimeoutMs());
+      cluster.pass(2 * cluster.lossDetectionMs());
       awaitConvergence.accept(() -> down.forEach(node -> cluster.boot(cluster.machine(node))));
       down.clear();
     }
@@ -80,7 +80,7 @@ final class BrokerOutages implements Watcher {
 
   /** Begins an outage of a random length, after which the machines reconnect one by one. */
   void inject() {
-    FailureTimeout timeout = new FailureTimeout(cluster.failureTimeoutMs());
+    LossDetection timeout = new LossDetection(cluster.lossDetectionMs());
     // Most of a member's timers expire within the first few multiples of the loss detection time.
     int outageMs = random.between(100, random.percent(60) ? 5 * (int) timeout.ms() : MAX_OUTAGE_MS);
     boolean brief = outageMs <= timeout.ms() / 2;

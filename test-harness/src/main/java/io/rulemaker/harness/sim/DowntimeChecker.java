@@ -58,13 +58,13 @@ final class DowntimeChecker {
     this.truth = truth;
     this.observer = observer;
     this.fencing = fencing;
-    this.builder = new TimelineBuilder(cluster.failureTimeoutMs());
+    this.builder = new TimelineBuilder(cluster.lossDetectionMs());
   }
 
   /** Polls the leader now, and again after each interval. */
   void start() {
     cluster.time().after(TimelineBuilder.POLL_INTERVAL_MS, this::start);
-    detectionMs = Math.max(detectionMs, cluster.failureTimeoutMs());
+    detectionMs = Math.max(detectionMs, cluster.lossDetectionMs());
     for (SimulatedMachine machine : cluster.all()) {
       clockStepped |= machine.wallMs() != machine.nowMs();
       skewMs = Math.max(skewMs, Math.abs(machine.nowMs() - cluster.time().nowMs()));
@@ -90,7 +90,7 @@ final class DowntimeChecker {
     long fromMs = builder.build().fromMs();
     if (fromMs >= 0) {
       Timeline saved = builder.checkpoint(fromMs);
-      builder = new TimelineBuilder(service.failureTimeoutMs());
+      builder = new TimelineBuilder(service.lossDetectionMs());
       builder.resume(saved);
     }
   }
@@ -112,7 +112,7 @@ final class DowntimeChecker {
 
   private void take(Reply.Recorded page) {
     position = page;
-    builder.setFailureDetectionMs(service.failureTimeoutMs());
+    builder.setFailureDetectionMs(service.lossDetectionMs());
     for (Recording line : page.lines()) {
       builder.take(line);
       if (line instanceof Recording.SegmentBegun segment) {

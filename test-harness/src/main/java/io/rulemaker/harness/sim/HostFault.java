@@ -147,7 +147,7 @@ final class HostFault {
    * the link then works for up to twenty times that timeout.
    */
   private void flap() {
-    int timeoutMs = (int) cluster.failureTimeoutMs();
+    int timeoutMs = (int) cluster.lossDetectionMs();
     long downMs = random.between(timeoutMs / 4, 5 * timeoutMs);
     isolate();
     scheduleUnlessRepaired(downMs, this::undo);

@@ -9,7 +9,7 @@ import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class LivenessRun {
   private final RandomChoices random;
   private final Fencing fencing;
   private final boolean recovery;
-  private final FailureTimeout timeout;
+  private final LossDetection timeout;
   private final Element cib;
   private final VirtualCluster cluster;
   private final List<String> resources;
@@ -101,8 +101,8 @@ public final class LivenessRun {
     if (nodes.size() == 2 && (fencing == Fencing.WATCHDOG || random.percent(50))) {
       SmallClusters.set(cib, "witness", "w");
     }
-    if (!timeout.equals(FailureTimeout.DEFAULT)) {
-      SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
+    if (!timeout.equals(LossDetection.DEFAULT)) {
+      SmallClusters.set(cib, LossDetection.PROPERTY, timeout.toString());
     }
     return cib;
   }

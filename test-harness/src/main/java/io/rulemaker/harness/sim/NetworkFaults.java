@@ -124,7 +124,7 @@ final class NetworkFaults {
     for (SimulatedMachine executor : cluster.executors()) {
       if (random.percent(40)) {
         later(
-            random.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
+            random.skewedLow(0, 2 * (int) cluster.lossDetectionMs()),
             () -> cutBothWays(leader.name(), executor.name(), forMs));
       }
     }

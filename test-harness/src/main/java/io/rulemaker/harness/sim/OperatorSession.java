@@ -204,7 +204,7 @@ final class OperatorSession {
     }
     faults.loseNode(machine, random.between(10_000, 40_000));
     if (random.percent(60)) {
-      pause(random.between(1, 3) * cluster.failureTimeoutMs());
+      pause(random.between(1, 3) * cluster.lossDetectionMs());
     }
     react();
   }

@@ -249,7 +249,7 @@ final class RandomFaults {
 
   /** Temporarily makes each decision take up to three times the loss detection time. */
   private void slowDownDecisions() {
-    long ms = random.between(500, 3 * (int) cluster.failureTimeoutMs());
+    long ms = random.between(500, 3 * (int) cluster.lossDetectionMs());
     log("world", "decisions take " + ms + " ms");
     cluster.setDecisionDuration(ms);
     later(random.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalDecisionMs));

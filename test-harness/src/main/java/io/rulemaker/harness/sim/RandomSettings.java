@@ -2,7 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,13 +29,13 @@ final class RandomSettings {
   }
 
   /** Returns a random initial loss detection time, which is the default 55% of the time. */
-  static FailureTimeout initialTimeout(RandomChoices random) {
-    return random.percent(55) ? FailureTimeout.DEFAULT : anyTimeout(random);
+  static LossDetection initialTimeout(RandomChoices random) {
+    return random.percent(55) ? LossDetection.DEFAULT : anyTimeout(random);
   }
 
   /** Returns a random loss detection time between 0.5 and 10 seconds. */
-  static FailureTimeout anyTimeout(RandomChoices random) {
-    return new FailureTimeout(
+  static LossDetection anyTimeout(RandomChoices random) {
+    return new LossDetection(
         random.percent(15) ? random.between(5, 9) * 100L : random.between(1, 10) * 1_000L);
   }
 }

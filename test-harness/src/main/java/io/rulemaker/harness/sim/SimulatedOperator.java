@@ -14,7 +14,7 @@ import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.TraceFormatter;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +113,7 @@ final class SimulatedOperator {
       case 0, 1, 2 -> submitMarkerChange(() -> {});
       case 10, 11, 12 -> changeResource();
       case 13 -> deleteResource();
-      case 14 -> changeFailureTimeout();
+      case 14 -> changeLossDetection();
       case 3, 4 -> moveRandomResource();
       case 5 -> standby();
       case 6 -> reenableAllResources();
@@ -160,14 +160,14 @@ final class SimulatedOperator {
         });
   }
 
-  private void changeFailureTimeout() {
+  private void changeLossDetection() {
     String value = RandomSettings.anyTimeout(random).toString();
     queryState(
         state ->
             change(
                 state,
                 "loss detection time " + value,
-                edit -> edit.property(FailureTimeout.PROPERTY, value)));
+                edit -> edit.property(LossDetection.PROPERTY, value)));
   }
 
   void moveRandomResource() {

@@ -7,7 +7,7 @@ import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -86,9 +86,9 @@ public final class SimulationRun {
     if (witness) {
       SmallClusters.set(cib, "witness", "w");
     }
-    FailureTimeout timeout = RandomSettings.initialTimeout(new RandomChoices(seed ^ TIMEOUT_SALT));
-    if (!timeout.equals(FailureTimeout.DEFAULT)) {
-      SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
+    LossDetection timeout = RandomSettings.initialTimeout(new RandomChoices(seed ^ TIMEOUT_SALT));
+    if (!timeout.equals(LossDetection.DEFAULT)) {
+      SmallClusters.set(cib, LossDetection.PROPERTY, timeout.toString());
     }
     RandomChoices options = random.split();
     if (!watchdogs && options.percent(30)) {

@@ -5,13 +5,13 @@ import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 
 /** The configurations between which a {@link SoakRun} alternates. */
 final class SoakConfiguration {
   /** How long the executor waits for a leader: longer than the loss detection time when idle. */
-  static final long EXECUTOR_TIMEOUT_MS = 2 * FailureTimeout.MAX_MS;
+  static final long EXECUTOR_TIMEOUT_MS = 2 * LossDetection.MAX_MS;
 
   private static final String PERMANENT =
       """
@@ -42,22 +42,22 @@ final class SoakConfiguration {
   static Element initial(List<String> members) {
     Element cib = SmallClusters.cib(1, members, true);
     Element configuration = cib.child("configuration");
-    configuration.replaceWith(reset(configuration, FailureTimeout.DEFAULT, ""));
+    configuration.replaceWith(reset(configuration, LossDetection.DEFAULT, ""));
     return cib;
   }
 
   /** Returns a configuration with resources whose names are new in each round. */
   static Element forRound(Element current, int round) {
-    return reset(current, FailureTimeout.DEFAULT, TEMPORARY.formatted(round));
+    return reset(current, LossDetection.DEFAULT, TEMPORARY.formatted(round));
   }
 
   /** Returns the permanent resources, with a loss detection time that makes heartbeats rare. */
   static Element idle(Element current) {
-    return reset(current, new FailureTimeout(FailureTimeout.MAX_MS), "");
+    return reset(current, new LossDetection(LossDetection.MAX_MS), "");
   }
 
   /** Undoes the operator's changes, but keeps the entries that the cluster has added. */
-  private static Element reset(Element current, FailureTimeout timeout, String more) {
+  private static Element reset(Element current, LossDetection timeout, String more) {
     Element configuration = current.copy();
     configuration.child("resources").removeChildren(any -> true);
     configuration.getOrCreateChild("constraints").removeChildren(any -> true);
@@ -65,7 +65,7 @@ final class SoakConfiguration {
       properties.removeChildren(pair -> pair.get("name", "").startsWith(CibQueries.MARKER_PREFIX));
     }
     try {
-      String property = "property " + FailureTimeout.PROPERTY + "=" + timeout + "\n";
+      String property = "property " + LossDetection.PROPERTY + "=" + timeout + "\n";
       new CrmshLoader(configuration, true).load(property + PERMANENT + more);
     } catch (EditException e) {
       throw new IllegalStateException(e);

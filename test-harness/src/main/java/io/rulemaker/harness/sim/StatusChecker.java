@@ -106,7 +106,7 @@ final class StatusChecker {
 
   /** Returns how long a member may take to learn of a change. */
   private long lagMs() {
-    return 3 * cluster.failureTimeoutMs();
+    return 3 * cluster.lossDetectionMs();
   }
 
   private boolean was(ServiceTruth.State real, String service, String node, long sinceMs) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class LabSoak {
   /** The loss detection time. It is raised so that the test can share a small machine. */
-  public static final long FAILURE_TIMEOUT_MS = 3_000;
+  public static final long LOSS_DETECTION_MS = 3_000;
 
   private static final long CONVERGENCE_LIMIT_MS = 120_000;
   private static final int ROUNDS_PER_LEADERSHIP = 2;

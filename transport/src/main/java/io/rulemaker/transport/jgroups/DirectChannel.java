@@ -84,11 +84,11 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
 
   @Override
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
-    if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
+    if (settings.lossDetectionMs() < LinkSettings.MIN_LOSS_DETECTION_MS) {
       throw new LinkException(
           ("loss-detection of %s ms is below the minimum of %s ms: a busy host would be"
                   + " declared lost")
-              .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
+              .formatted(settings.lossDetectionMs(), LinkSettings.MIN_LOSS_DETECTION_MS),
           null);
     }
     addresses = Addresses.parse("address of this node", settings.addresses());
@@ -116,7 +116,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   }
 
   @Override
-  public void setFailureTimeout(int ms) {
+  public void setLossDetection(int ms) {
     lossDetectionMs = ms;
   }
 

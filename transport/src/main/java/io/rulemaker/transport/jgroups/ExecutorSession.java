@@ -224,7 +224,7 @@ final class ExecutorSession {
   private synchronized Map.Entry<Long, byte[]> awaitFrame(int link, Socket socket, long written)
       throws InterruptedException {
     // A peer that has just started still uses the default timeout.
-    int timeoutMs = Math.min(owner.lossDetectionMs(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+    int timeoutMs = Math.min(owner.lossDetectionMs(), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
     if (sockets[link] == socket && unacknowledged.higherKey(written) == null) {
       wait(timeoutMs / HEARTBEATS_PER_TIMEOUT);
     }
@@ -234,9 +234,9 @@ final class ExecutorSession {
   }
 
   /**
-   * Counts time toward the peer's failure timeout, and returns whether that has expired. The caller
-   * counts its intervals instead of reading a clock, so that a pause of this process does not
-   * count.
+   * Counts time toward the peer's loss detection time, and returns whether that has expired. The
+   * caller counts its intervals instead of reading a clock, so that a pause of this process does
+   * not count.
    */
   boolean expiresAfter(long elapsedMs) {
     return remainingMs.addAndGet(-elapsedMs) <= 0;

@@ -87,10 +87,10 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
   }
 
   @Override
-  public void setFailureTimeout(int ms) {
-    super.setFailureTimeout(ms);
+  public void setLossDetection(int ms) {
+    super.setLossDetection(ms);
     if (channel != null) {
-      JGroupsStack.setFailureTimeout(channel, ms);
+      JGroupsStack.setLossDetection(channel, ms);
     }
   }
 

@@ -103,12 +103,12 @@ final class JGroupsStack {
     // One sender thread per destination: an unresponsive member must not delay the others (see
     // FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
-    setFailureTimeout(channel, lossDetectionMs);
+    setLossDetection(channel, lossDetectionMs);
     return channel;
   }
 
   /** Sets all timeouts that derive from the loss detection time, even on a connected channel. */
-  static void setFailureTimeout(JChannel channel, int lossDetectionMs) {
+  static void setLossDetection(JChannel channel, int lossDetectionMs) {
     ProtocolStack stack = channel.getProtocolStack();
     AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
     detector.setSilence(silenceMs(lossDetectionMs));

@@ -161,14 +161,14 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   @Override
-  public void setFailureTimeout(int ms) {
-    settings = settings.withFailureTimeoutMs(Math.max(ms, KafkaSettings.MIN_FAILURE_TIMEOUT_MS));
+  public void setLossDetection(int ms) {
+    settings = settings.withLossDetectionMs(Math.max(ms, KafkaSettings.MIN_LOSS_DETECTION_MS));
   }
 
   /** Passes a changed loss detection time to the presence trackers and the heartbeat publisher. */
   private void applySettings() {
     KafkaSettings current = settings;
-    views.setFailureTimeoutMs(current.lossDetectionMs());
+    views.setLossDetectionMs(current.lossDetectionMs());
     clients.presence().setSettings(current);
   }
 

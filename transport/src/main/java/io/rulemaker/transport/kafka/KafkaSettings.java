@@ -32,13 +32,13 @@ public record KafkaSettings(
     int lossDetectionMs,
     boolean executor) {
 
-  public static final int DEFAULT_FAILURE_TIMEOUT_MS = 3_000;
+  public static final int DEFAULT_LOSS_DETECTION_MS = 3_000;
 
   /**
    * The minimum loss detection time. With a lower value, a broker pause would look like a member
    * failure.
    */
-  public static final int MIN_FAILURE_TIMEOUT_MS = 1_000;
+  public static final int MIN_LOSS_DETECTION_MS = 1_000;
 
   public static final int DEFAULT_REPLICATION_FACTOR = 3;
 
@@ -109,11 +109,11 @@ public record KafkaSettings(
    * nodes may still use the old timeout.
    */
   int heartbeatMs() {
-    return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 4 : 8);
+    return Math.min(lossDetectionMs, DEFAULT_LOSS_DETECTION_MS) / (executor ? 4 : 8);
   }
 
   /** Returns these settings with another loss detection time, in ms. */
-  KafkaSettings withFailureTimeoutMs(int ms) {
+  KafkaSettings withLossDetectionMs(int ms) {
     return new KafkaSettings(node, cluster, brokers, client, replication, key, ms, executor);
   }
 

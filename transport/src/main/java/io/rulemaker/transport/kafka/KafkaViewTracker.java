@@ -57,9 +57,9 @@ final class KafkaViewTracker {
     return instances.get(node);
   }
 
-  void setFailureTimeoutMs(int ms) {
-    memberPresence.setFailureTimeoutMs(ms);
-    executors.setFailureTimeoutMs(ms);
+  void setLossDetectionMs(int ms) {
+    memberPresence.setLossDetectionMs(ms);
+    executors.setLossDetectionMs(ms);
   }
 
   void onExecutorPresence(Presence presence, ConsumerRecord<?, ?> record) {

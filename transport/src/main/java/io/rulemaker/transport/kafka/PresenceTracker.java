@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class PresenceTracker {
   }
 
   /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
-  void setFailureTimeoutMs(int ms) {
+  void setLossDetectionMs(int ms) {
     if (ms > lossDetectionMs) {
       long lostAtMs = newestMs - lossDetectionMs;
       seen.replaceAll(
@@ -115,7 +115,7 @@ final class PresenceTracker {
     boolean noWrites = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
     if (noWrites || resumed) {
       resumed = false;
-      clockPausedUntilMs = brokerMs + new FailureTimeout(lossDetectionMs).reconnectMs();
+      clockPausedUntilMs = brokerMs + new LossDetection(lossDetectionMs).reconnectMs();
     }
     if (brokerMs < clockPausedUntilMs && atMs > newestMs) {
       excludedTimeMs += atMs - newestMs;

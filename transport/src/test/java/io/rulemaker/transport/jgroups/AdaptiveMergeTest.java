@@ -92,7 +92,7 @@ class AdaptiveMergeTest {
   @AfterEach
   void tearDown() {
     // A leaving member waits up to the loss detection time for the coordinator.
-    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, LOSS_DETECTION_MS));
+    nodes.forEach(node -> JGroupsStack.setLossDetection(node, LOSS_DETECTION_MS));
     nodes.forEach(JChannel::close);
   }
 
@@ -123,7 +123,7 @@ class AdaptiveMergeTest {
   void coordinatorStillMergesAfterReceivingViewTwice() throws Exception {
     start();
     // With this timeout, the excluded member keeps its view and cannot lead the merge itself.
-    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, 2 * (int) TIMEOUT_MS));
+    nodes.forEach(node -> JGroupsStack.setLossDetection(node, 2 * (int) TIMEOUT_MS));
     await("a common view", this::haveCommonView);
     List<Address> members = nodes.get(0).getView().getMembers();
     GMS coordinator = protocol(members.get(0), GMS.class);
@@ -142,7 +142,7 @@ class AdaptiveMergeTest {
   void nodeThatMergeOmitsStaysConnectedUnlessItHasFailed() throws Exception {
     start();
     // With this timeout, only a merge can remove a node from a view.
-    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, 2 * (int) TIMEOUT_MS));
+    nodes.forEach(node -> JGroupsStack.setLossDetection(node, 2 * (int) TIMEOUT_MS));
     await("a common view", this::haveCommonView);
     MergeGrace grace = protocol(nodes.get(0).getAddress(), MergeGrace.class);
     List<Integer> connectedWhileOmitted = new CopyOnWriteArrayList<>();

@@ -12,7 +12,7 @@ import org.jgroups.JChannel;
 final class SingleChannel {
   private SingleChannel() {}
 
-  static JChannel connect(Path keys, String cluster, int failureTimeoutMs) throws Exception {
+  static JChannel connect(Path keys, String cluster, int lossDetectionMs) throws Exception {
     List<InetSocketAddress> addresses = Addresses.parse("address", Loopback.free(1, 1).get(0));
     JChannel channel =
         JGroupsStack.channel(
@@ -20,7 +20,7 @@ final class SingleChannel {
             addresses,
             Set.of("n0"),
             new TlsSockets(new TestKeys(keys).identity("a"), (executor, socket) -> socket.close()),
-            failureTimeoutMs);
+            lossDetectionMs);
     channel.addAddressGenerator(() -> NodeAddress.of("n0", List.of()));
     return channel.connect(cluster);
   }

@@ -26,13 +26,13 @@ class SuspectVerifierTest {
   }
 
   @Test
-  void usesFailureTimeoutThatWasLoweredAfterStartup(@TempDir Path dir) throws Exception {
+  void usesLossDetectionThatWasLoweredAfterStartup(@TempDir Path dir) throws Exception {
     try (JChannel channel = SingleChannel.connect(dir, "verifier", 600_000)) {
       VERIFY_SUSPECT2 verifier = channel.getProtocolStack().findProtocol(VERIFY_SUSPECT2.class);
       verifier.setUpProtocol(new Recorder().setUpProtocol(verifier.getUpProtocol()));
       List<Address> silent = List.of(NodeAddress.of("silent", List.of()));
 
-      JGroupsStack.setFailureTimeout(channel, 300);
+      JGroupsStack.setLossDetection(channel, 300);
       verifier.up(new Event(Event.SUSPECT, silent));
 
       // With the initial timeout, the verification would take a minute.

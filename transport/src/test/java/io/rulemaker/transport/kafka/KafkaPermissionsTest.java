@@ -150,7 +150,7 @@ class KafkaPermissionsTest {
             SecureBroker.as("x", "secret"),
             1,
             key.getParent().resolveSibling("x").resolve(KeyFiles.KEY),
-            WatchedMember.DEFAULT_FAILURE_TIMEOUT_MS,
+            WatchedMember.DEFAULT_LOSS_DETECTION_MS,
             true);
     try (WatchedMember member = new WatchedMember(executor)) {
       member.awaitView(0);

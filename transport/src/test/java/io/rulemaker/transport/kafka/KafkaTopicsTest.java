@@ -151,7 +151,7 @@ class KafkaTopicsTest {
         Admin admin = admin()) {
       List<WatchedMember> members = List.of(a, b);
       for (WatchedMember member : members) {
-        member.channel().setFailureTimeout(TIMEOUT_MS); // Only the deletion may isolate a member.
+        member.channel().setLossDetection(TIMEOUT_MS); // Only the deletion may isolate a member.
         member.await(0, line -> line.matches("VIEW .(a, b|b, a)."), "both members");
       }
       List<Integer> marks = List.of(a.mark(), b.mark());

@@ -43,7 +43,7 @@ class PresenceTrackerTest {
     presenceTracker.recordPresence(join("c"), 3, 1_000);
     presenceTracker.recordPresence(heartbeat("c", 3), 4, 1_400);
 
-    presenceTracker.setFailureTimeoutMs(10_000);
+    presenceTracker.setLossDetectionMs(10_000);
     presenceTracker.recordPresence(heartbeat("c", 3), 5, 5_000);
 
     assertEquals(List.of("b", "c"), presenceTracker.members());

@@ -48,7 +48,7 @@ class ThreeBrokersTest {
             Map.of(),
             3,
             keys.of(name),
-            KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS,
+            KafkaSettings.DEFAULT_LOSS_DETECTION_MS,
             false));
   }
 

@@ -22,7 +22,7 @@ final class WatchedMember implements AutoCloseable {
   /**
    * The loss detection time. It is short because the tests spend most of their time waiting for it.
    */
-  static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
+  static final int DEFAULT_LOSS_DETECTION_MS = 1_000;
 
   private static final long TIMEOUT_MS = 60_000;
   private static final String PACKAGE = "io.rulemaker.transport.kafka";
@@ -54,7 +54,7 @@ final class WatchedMember implements AutoCloseable {
       throws LinkException {
     this(
         new KafkaSettings(
-            node, cluster, brokers, client, replication, key, DEFAULT_FAILURE_TIMEOUT_MS, false));
+            node, cluster, brokers, client, replication, key, DEFAULT_LOSS_DETECTION_MS, false));
   }
 
   /** Starts a member or an executor with the given settings. */
@@ -105,14 +105,14 @@ final class WatchedMember implements AutoCloseable {
    * one.
    */
   void lead() {
-    channel.setFailureTimeout((int) TIMEOUT_MS);
+    channel.setLossDetection((int) TIMEOUT_MS);
     channel.lead(true);
   }
 
   /** Gives up the leadership and restores the short loss detection time. */
   void follow() {
     channel.lead(false);
-    channel.setFailureTimeout(DEFAULT_FAILURE_TIMEOUT_MS);
+    channel.setLossDetection(DEFAULT_LOSS_DETECTION_MS);
   }
 
   int mark() {

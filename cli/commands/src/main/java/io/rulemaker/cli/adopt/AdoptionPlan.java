@@ -6,7 +6,7 @@ import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.scheduler.config.ClusterProperties;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class AdoptionPlan {
   private final Findings findings = new Findings();
   private final Map<String, String> watchdog = new LinkedHashMap<>();
   private final PreviousClusterSettings former;
-  private final FailureTimeout failureTimeout;
+  private final LossDetection lossDetection;
   private final boolean runsBooth;
 
   /**
@@ -45,13 +45,13 @@ public final class AdoptionPlan {
       namesById.put(node.id(), node.get("uname"));
     }
     former = PreviousClusterSettings.read(membership, namesById, findings);
-    failureTimeout = supported(former.failureTimeoutMs());
+    lossDetection = supported(former.lossDetectionMs());
     if (former.watchdog() != null) {
       watchdog.put("watchdog", former.watchdog());
     }
     AdoptionBlockers.find(configuration, isMissing, findings);
     AdoptionBlockers.findUnfenceable(cib, SbdDevice.split(SbdSettings.read(sbd).disks()), findings);
-    TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
+    TimeoutCheck.errors(cib, LossDetection.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
     runsBooth =
         AgentUse.of(configuration).stream()
@@ -63,14 +63,14 @@ public final class AdoptionPlan {
     }
   }
 
-  private FailureTimeout supported(long ms) {
-    long nearestMs = Math.max(FailureTimeout.MIN_MS, Math.min(FailureTimeout.MAX_MS, ms));
+  private LossDetection supported(long ms) {
+    long nearestMs = Math.max(LossDetection.MIN_MS, Math.min(LossDetection.MAX_MS, ms));
     if (nearestMs != ms) {
       findings.block(
           "the loss detection time of %dms is out of range: specify %dms to %dms"
-              .formatted(ms, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
+              .formatted(ms, LossDetection.MIN_MS, LossDetection.MAX_MS));
     }
-    return new FailureTimeout(nearestMs);
+    return new LossDetection(nearestMs);
   }
 
   private void adoptSbd(Element cib, Path file) {
@@ -130,9 +130,9 @@ public final class AdoptionPlan {
     return former;
   }
 
-  /** Returns the value for the cluster property {@link FailureTimeout#PROPERTY}. */
-  public FailureTimeout failureTimeout() {
-    return failureTimeout;
+  /** Returns the value for the cluster property {@link LossDetection#PROPERTY}. */
+  public LossDetection lossDetection() {
+    return lossDetection;
   }
 
   /** Returns the options of {@code node.yaml} for the watchdog and for booth; may be empty. */
@@ -147,7 +147,7 @@ public final class AdoptionPlan {
   /** Creates the adoption report, given the actions that Rulemaker would take after adoption. */
   public AdoptionReport report(List<String> actions) {
     Map<String, String> settings = new LinkedHashMap<>();
-    settings.put(FailureTimeout.PROPERTY, failureTimeout.toString());
+    settings.put(LossDetection.PROPERTY, lossDetection.toString());
     settings.putAll(former.quorum());
     settings.putAll(nodeOptions());
     return new AdoptionReport(

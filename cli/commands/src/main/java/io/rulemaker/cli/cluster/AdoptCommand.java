@@ -24,7 +24,7 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -240,7 +240,7 @@ public final class AdoptCommand implements Callable<Integer> {
       members.put(member.getKey(), String.join(",", addresses));
     }
     String self = ClusterCommand.member(node, members.keySet());
-    MemberDocument first = new MemberDocument(0, 0, document(cib, plan.failureTimeout()));
+    MemberDocument first = new MemberDocument(0, 0, document(cib, plan.lossDetection()));
     String yaml =
         ClusterFiles.nodeYaml(
             self, former.name(), members, data.toAbsolutePath(), new Bus.JGroups());
@@ -262,10 +262,10 @@ public final class AdoptCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private static Element document(Element cib, FailureTimeout timeout) {
+  private static Element document(Element cib, LossDetection timeout) {
     Element frozen = Cibs.with(cib.copyWithoutChildren(), Adoption.frozen(cib));
     ConfigurationEdit edit = new ConfigurationEdit(frozen);
-    edit.property(FailureTimeout.PROPERTY, timeout.toString());
+    edit.property(LossDetection.PROPERTY, timeout.toString());
     return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
   }
 

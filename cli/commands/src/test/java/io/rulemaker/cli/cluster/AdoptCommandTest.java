@@ -94,7 +94,7 @@ class AdoptCommandTest {
     return NodeConfigReader.read(directory.resolve("node.yaml"));
   }
 
-  private long storedFailureTimeoutMs() throws Exception {
+  private long storedLossDetectionMs() throws Exception {
     Element cib =
         new FileConfigurationStore(new LocalDirectory(directory.resolve("data/cib")), text -> {})
             .load()
@@ -127,7 +127,7 @@ class AdoptCommandTest {
   void importsEffectiveTokenTimeout(int nodes, String totem, long ms) throws Exception {
     corosync(nodes, totem, "");
     adopted();
-    assertEquals(ms, storedFailureTimeoutMs());
+    assertEquals(ms, storedLossDetectionMs());
   }
 
   @ParameterizedTest
@@ -191,7 +191,7 @@ class AdoptCommandTest {
     NodeConfig config = adopted();
     assertTrue(config.quorum().twoNode());
     assertEquals(Path.of("/dev/w"), config.watchdog());
-    assertEquals(20_000, storedFailureTimeoutMs());
+    assertEquals(20_000, storedLossDetectionMs());
     assertPrinted("ping 10.0.0.254");
     assertPrinted("keepalive");
   }

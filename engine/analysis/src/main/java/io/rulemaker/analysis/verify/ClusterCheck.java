@@ -2,7 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
@@ -21,7 +21,7 @@ record ClusterCheck(Cluster cluster) {
         .forEach(conflict -> cluster.error(section, conflict, "set only the first"));
     checkFencing(section);
     checkUnsupportedOptions(section);
-    TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
+    TimeoutCheck.problems(cluster.cib, LossDetection.MIN_MS).forEach(cluster.problems::add);
   }
 
   /**

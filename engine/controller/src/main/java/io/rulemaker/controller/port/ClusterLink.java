@@ -52,7 +52,7 @@ public interface ClusterLink extends AutoCloseable {
   default void know(Map<String, List<String>> members) {}
 
   /** Sets how long an unresponsive node stays in the view, in ms. Does not block. */
-  default void setFailureTimeout(int ms) {}
+  default void setLossDetection(int ms) {}
 
   /** Sets whether this member is the leader, so that the bus can reject earlier leaders. */
   default void lead(boolean leads) {}

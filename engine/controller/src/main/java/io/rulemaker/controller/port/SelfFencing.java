@@ -1,6 +1,6 @@
 package io.rulemaker.controller.port;
 
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /**
  * The state that determines whether a node may keep feeding its watchdog (L-32).
@@ -9,10 +9,10 @@ import io.rulemaker.scheduler.config.FailureTimeout;
  * @param standing whether a leader with quorum considers this node active
  * @param timeout the loss detection time that this node uses
  */
-public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) {
+public record SelfFencing(Mode mode, Standing standing, LossDetection timeout) {
   /** The value for a node that never promises to self-fence. */
   public static final SelfFencing NEVER =
-      new SelfFencing(Mode.OFF, Standing.ALONE, FailureTimeout.DEFAULT);
+      new SelfFencing(Mode.OFF, Standing.ALONE, LossDetection.DEFAULT);
 
   /** Whether other nodes may rely on a watchdog reset of this node. */
   public enum Mode {

@@ -1,7 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /**
  * The loss detection time that this node uses. A leader takes it from the committed configuration,
@@ -10,30 +10,30 @@ import io.rulemaker.scheduler.config.FailureTimeout;
  */
 public final class Lease {
   private final Outbox out;
-  private FailureTimeout current;
-  private FailureTimeout previous;
+  private LossDetection current;
+  private LossDetection previous;
   private long changedMs = Long.MIN_VALUE / 2;
 
   /** Creates a lease with the loss detection time that applies until this node has a leader. */
-  public Lease(Outbox out, FailureTimeout initial) {
+  public Lease(Outbox out, LossDetection initial) {
     this.out = out;
     this.current = initial;
     this.previous = initial;
   }
 
-  public FailureTimeout timeout() {
+  public LossDetection timeout() {
     return current;
   }
 
   /**
    * Sets the loss detection time. If the value has changed, requests that the bus be reconfigured.
    */
-  public void use(FailureTimeout timeout, long nowMs) {
+  public void use(LossDetection timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;
       current = timeout;
       changedMs = nowMs;
-      out.add(new MemberOutput.SetFailureTimeout(timeout));
+      out.add(new MemberOutput.SetLossDetection(timeout));
     }
   }
 

@@ -3,7 +3,7 @@ package io.rulemaker.membership.core;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.scheduler.config.ClusterProperties;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /** This node's identity, the time of the current step, and the loss detection time. */
 public final class LocalNode {
@@ -21,7 +21,7 @@ public final class LocalNode {
   /** Creates the local node, taking the initial loss detection time from the stored CIB. */
   public LocalNode(MemberSettings settings, Outbox out, Element cib) {
     this.settings = settings;
-    this.lease = new Lease(out, failureTimeout(cib));
+    this.lease = new Lease(out, lossDetection(cib));
   }
 
   public MemberSettings settings() {
@@ -71,9 +71,9 @@ public final class LocalNode {
   }
 
   /** Returns the loss detection time set in a CIB, or that of node.yaml if the CIB sets none. */
-  public FailureTimeout failureTimeout(Element cib) {
-    return FailureTimeout.configured(options(cib)::value)
-        .orElse(new FailureTimeout(settings.leaseMs()));
+  public LossDetection lossDetection(Element cib) {
+    return LossDetection.configured(options(cib)::value)
+        .orElse(new LossDetection(settings.leaseMs()));
   }
 
   /** Returns the time left to wait for other nodes to start, in ms ({@code dc-deadtime}, L-2). */

@@ -26,7 +26,7 @@ import io.rulemaker.membership.core.Lease;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.TermFilter;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -110,7 +110,7 @@ public final class ExecutorNode implements Participant {
     this.members = new KnownMembers(settings.members());
     this.requests = new ClientRequests(out, settings.instance());
     this.timeoutMs = timeoutMs;
-    this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
+    this.lease = new Lease(out, new LossDetection(settings.leaseMs()));
     long promised = document == null ? 0 : document.promised();
     this.disk =
         new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
@@ -131,7 +131,7 @@ public final class ExecutorNode implements Participant {
   }
 
   @Override
-  public FailureTimeout failureTimeout() {
+  public LossDetection lossDetection() {
     return lease.timeout();
   }
 
@@ -334,7 +334,7 @@ public final class ExecutorNode implements Participant {
       handleLeaderLoss();
       leader = sender;
     }
-    lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
+    lease.use(new LossDetection(heartbeat.leaseMs()), nowMs);
     // A node that cannot persist the term cannot register, so the leader will consider it lost.
     if (!promiseFailed || acceptsLeaderTerm(heartbeat.term())) {
       endIsolation();

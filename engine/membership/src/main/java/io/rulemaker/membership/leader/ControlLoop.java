@@ -20,7 +20,7 @@ import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.leader.replication.VoterChanges;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -229,7 +229,7 @@ public final class ControlLoop {
       term.whenLeaseValid(commit.reply());
     }
     replication.startNext();
-    term.whenLeaseValid(this::applyFailureTimeout);
+    term.whenLeaseValid(this::applyLossDetection);
     advanceMembership();
     updateRegistry();
     publish();
@@ -239,8 +239,8 @@ public final class ControlLoop {
    * Switches to the configured loss detection time. The controller must receive the new
    * configuration first, because it derives watchdog wait times from the loss detection time.
    */
-  private void applyFailureTimeout() {
-    FailureTimeout timeout = self.failureTimeout(control.cib());
+  private void applyLossDetection() {
+    LossDetection timeout = self.lossDetection(control.cib());
     if (!timeout.equals(self.lease().timeout())) {
       self.lease().use(timeout, self.nowMs());
       out.timer(Timers.HEARTBEAT, 0);

@@ -86,7 +86,7 @@ public record Leadership(
     start.votes().forEach((node, vote) -> counter.setAllMembersSeen(node, vote.allMembersSeen()));
     member().quorum().adopt(document);
     LocalNode self = member().self();
-    self.lease().use(self.failureTimeout(document.cib()), self.nowMs());
+    self.lease().use(self.lossDetection(document.cib()), self.nowMs());
   }
 
   /** Returns the initial membership event and the events that no leader has processed. */

@@ -22,7 +22,7 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.status.InitialStatuses;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /**
  * Handles the messages that a follower receives from its leader: it responds to heartbeats, keeps
@@ -85,7 +85,7 @@ final class LeaderMessageHandler {
    * renewed lease.
    */
   Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
-    self.lease().use(new FailureTimeout(heartbeat.leaseMs()), self.nowMs());
+    self.lease().use(new LossDetection(heartbeat.leaseMs()), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);

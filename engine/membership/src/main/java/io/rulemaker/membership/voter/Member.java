@@ -31,7 +31,7 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Optional;
 
@@ -150,7 +150,7 @@ public final class Member implements Participant {
   }
 
   @Override
-  public FailureTimeout failureTimeout() {
+  public LossDetection lossDetection() {
     return self.lease().timeout();
   }
 
@@ -173,7 +173,7 @@ public final class Member implements Participant {
 
   @Override
   public SelfFencing selfFencing(long nowMs) {
-    return new SelfFencing(member.watchdog().mode(), standing(nowMs), failureTimeout());
+    return new SelfFencing(member.watchdog().mode(), standing(nowMs), lossDetection());
   }
 
   private Standing standing(long nowMs) {

@@ -42,12 +42,12 @@ public sealed interface Bus {
 
     @Override
     public int lossDetectionMs() {
-      return LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+      return LinkSettings.DEFAULT_LOSS_DETECTION_MS;
     }
 
     @Override
     public int minFailureDetectionMs() {
-      return LinkSettings.MIN_FAILURE_TIMEOUT_MS;
+      return LinkSettings.MIN_LOSS_DETECTION_MS;
     }
   }
 
@@ -79,12 +79,12 @@ public sealed interface Bus {
 
     @Override
     public int lossDetectionMs() {
-      return KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+      return KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
     }
 
     @Override
     public int minFailureDetectionMs() {
-      return KafkaSettings.MIN_FAILURE_TIMEOUT_MS;
+      return KafkaSettings.MIN_LOSS_DETECTION_MS;
     }
   }
 }

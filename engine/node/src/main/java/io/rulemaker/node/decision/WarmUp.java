@@ -20,7 +20,7 @@ import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.decision.DecisionTask.Outcome;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class WarmUp {
     this.scheduler = scheduler;
     var quorum = new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
     for (String node : NODES) {
-      var settings = new MemberSettings(node, "warm-up", quorum, FailureTimeout.MAX_MS, node);
+      var settings = new MemberSettings(node, "warm-up", quorum, LossDetection.MAX_MS, node);
       members.put(node, Member.resumed(settings, PolicySet.builtIn(), cib.copy()));
     }
   }

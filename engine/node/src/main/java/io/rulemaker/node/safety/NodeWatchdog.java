@@ -12,7 +12,7 @@ import io.rulemaker.node.host.HostCommand;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ public final class NodeWatchdog {
    */
   public void start(NodeTimers timers) {
     loop.later(this::tick);
-    timers.every(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, this::scheduleTick);
+    timers.every(LossDetection.WATCHDOG_FEED_INTERVAL_MS, this::scheduleTick);
     background.every(RETRY_INTERVAL_MS, this::reconcile);
   }
 

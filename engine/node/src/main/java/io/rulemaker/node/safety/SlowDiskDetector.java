@@ -1,6 +1,6 @@
 package io.rulemaker.node.safety;
 
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /**
  * Detects a disk whose writes take longer than the loss detection time. Elections cannot
@@ -13,10 +13,10 @@ final class SlowDiskDetector {
   private int slowWrites;
 
   /** Records the duration of a write. Returns the problem to report, or null if there is none. */
-  String record(long durationMs, FailureTimeout timeout) {
+  String record(long durationMs, LossDetection timeout) {
     slowWrites = durationMs > timeout.ms() ? Math.min(slowWrites + 1, MIN_SLOW_WRITES) : 0;
     return slowWrites < MIN_SLOW_WRITES
         ? null
-        : "writes take longer than " + FailureTimeout.PROPERTY + "=" + timeout;
+        : "writes take longer than " + LossDetection.PROPERTY + "=" + timeout;
   }
 }

@@ -6,7 +6,7 @@ import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -35,7 +35,7 @@ public final class StorageProbe implements AutoCloseable {
 
   private final Path directory;
   private final AttributePublisher publisher;
-  private final Supplier<FailureTimeout> failureTimeout;
+  private final Supplier<LossDetection> lossDetection;
   private final SlowDiskDetector slowDisk = new SlowDiskDetector();
 
   /** A dedicated thread for the probe, so that a hung disk does not delay the member's timers. */
@@ -43,10 +43,10 @@ public final class StorageProbe implements AutoCloseable {
 
   /** Creates a probe for a directory. Write failures are published to all members. */
   public StorageProbe(
-      Path directory, AttributePublisher publisher, Supplier<FailureTimeout> failureTimeout) {
+      Path directory, AttributePublisher publisher, Supplier<LossDetection> lossDetection) {
     this.directory = directory;
     this.publisher = publisher;
-    this.failureTimeout = failureTimeout;
+    this.lossDetection = lossDetection;
   }
 
   public void start(NodeTimers timers) {
@@ -61,7 +61,7 @@ public final class StorageProbe implements AutoCloseable {
     String problem = problem(directory);
     long durationMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     timeout.cancel();
-    String slow = slowDisk.record(durationMs, failureTimeout.get());
+    String slow = slowDisk.record(durationMs, lossDetection.get());
     report(problem == null && slow != null ? directory + ": " + slow : problem);
   }
 

@@ -3,14 +3,14 @@ package io.rulemaker.node.safety;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import org.junit.jupiter.api.Test;
 
 class SlowDiskDetectorTest {
   private final SlowDiskDetector detector = new SlowDiskDetector();
 
   private String write(long durationMs) {
-    return detector.record(durationMs, FailureTimeout.DEFAULT);
+    return detector.record(durationMs, LossDetection.DEFAULT);
   }
 
   @Test
@@ -25,6 +25,6 @@ class SlowDiskDetectorTest {
     write(1_500);
     write(1_500);
     assertEquals("writes take longer than loss-detection=1s", write(1_500));
-    assertNull(detector.record(1_500, new FailureTimeout(2_000)));
+    assertNull(detector.record(1_500, new LossDetection(2_000)));
   }
 }

@@ -20,7 +20,7 @@ public final class TimeoutCheck {
    * disagree.
    */
   private static final Set<String> UNCONDITIONAL =
-      Set.of(FailureTimeout.PROPERTY, WatchdogOptions.PROPERTY, WatchdogOptions.DEVICE_PROPERTY);
+      Set.of(LossDetection.PROPERTY, WatchdogOptions.PROPERTY, WatchdogOptions.DEVICE_PROPERTY);
 
   private final Element section;
   private final ClusterProperties properties;
@@ -45,7 +45,7 @@ public final class TimeoutCheck {
       return List.of();
     }
     TimeoutCheck check = new TimeoutCheck(cib, section);
-    check.failureTimeout(minMs);
+    check.lossDetection(minMs);
     check.watchdogTimeout();
     check.deviceTimeout();
     check.checkConditionalProperties();
@@ -64,14 +64,14 @@ public final class TimeoutCheck {
         .toList();
   }
 
-  private void failureTimeout(long minMs) {
-    String value = properties.value(FailureTimeout.PROPERTY);
+  private void lossDetection(long minMs) {
+    String value = properties.value(LossDetection.PROPERTY);
     long ms = Durations.intervalMs(value);
-    if (value != null && (!FailureTimeout.isValid(ms) || ms < minMs)) {
+    if (value != null && (!LossDetection.isValid(ms) || ms < minMs)) {
       report(
           Severity.ERROR,
-          "invalid " + FailureTimeout.PROPERTY + " '" + value + "'",
-          "specify a duration from " + new FailureTimeout(minMs) + " to 10min");
+          "invalid " + LossDetection.PROPERTY + " '" + value + "'",
+          "specify a duration from " + new LossDetection(minMs) + " to 10min");
     }
   }
 

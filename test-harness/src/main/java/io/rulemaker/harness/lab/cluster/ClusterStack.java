@@ -19,7 +19,7 @@ public interface ClusterStack extends AutoCloseable {
    *
    * @return this stack
    */
-  ClusterStack failureTimeout(Duration timeout);
+  ClusterStack lossDetection(Duration timeout);
 
   /** Writes the settings on all hosts and installs the manager as their cluster service. */
   void install(Lab lab) throws LabException;

@@ -64,7 +64,7 @@ public final class PacemakerStack implements ClusterStack {
   }
 
   @Override
-  public PacemakerStack failureTimeout(Duration timeout) {
+  public PacemakerStack lossDetection(Duration timeout) {
     token = timeout;
     return this;
   }

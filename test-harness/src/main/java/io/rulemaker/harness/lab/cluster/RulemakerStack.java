@@ -67,7 +67,7 @@ public final class RulemakerStack implements ClusterStack {
   private final boolean witnessEnabled;
   private LabBrokers brokers;
   private LabWitness witness;
-  private Duration failureTimeout;
+  private Duration lossDetection;
 
   /** Creates a stack whose members connect to each other directly. */
   public RulemakerStack() {
@@ -103,8 +103,8 @@ public final class RulemakerStack implements ClusterStack {
   }
 
   @Override
-  public RulemakerStack failureTimeout(Duration timeout) {
-    failureTimeout = timeout;
+  public RulemakerStack lossDetection(Duration timeout) {
+    lossDetection = timeout;
     return this;
   }
 
@@ -210,7 +210,7 @@ public final class RulemakerStack implements ClusterStack {
     if (members.size() == 2) {
       text.append("quorum:\n  two_node: true\n");
     }
-    Duration timeout = lab.plan().hasGuests() ? Guests.FAILURE_DETECTION_TIMEOUT : failureTimeout;
+    Duration timeout = lab.plan().hasGuests() ? Guests.FAILURE_DETECTION_TIMEOUT : lossDetection;
     if (timeout != null) {
       text.append("loss-detection: " + timeout.toMillis() + "ms\n");
     }

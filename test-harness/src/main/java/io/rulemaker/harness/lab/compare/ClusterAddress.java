@@ -24,7 +24,7 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
       throws LabException {
     boolean pacemaker = contender.product == Product.PACEMAKER;
     ClusterStack stack = pacemaker ? new PacemakerStack() : rulemaker(failover);
-    contender.failureTimeout().ifPresent(stack::failureTimeout);
+    contender.lossDetection().ifPresent(stack::lossDetection);
     ClusterAddress service =
         new ClusterAddress(
             WebCluster.start(plan, stack, ADDRESS_NUMBER),

@@ -40,17 +40,17 @@ enum Contender {
 
   final Product product;
   final String label;
-  private final Duration failureTimeout;
+  private final Duration lossDetection;
 
-  Contender(Product product, String settings, Duration failureTimeout) {
+  Contender(Product product, String settings, Duration lossDetection) {
     this.product = product;
     this.label = product.label + ", " + settings;
-    this.failureTimeout = failureTimeout;
+    this.lossDetection = lossDetection;
   }
 
   /** Returns the loss detection time; empty for the product's default. */
-  Optional<Duration> failureTimeout() {
-    return Optional.ofNullable(failureTimeout);
+  Optional<Duration> lossDetection() {
+    return Optional.ofNullable(lossDetection);
   }
 
   String id() {

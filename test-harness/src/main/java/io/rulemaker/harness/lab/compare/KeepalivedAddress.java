@@ -43,7 +43,7 @@ record KeepalivedAddress(Lab lab) implements AddressService {
   static KeepalivedAddress start(LabPlan plan, Contender contender) throws LabException {
     // VRRP counts in hundredths of a second.
     long centiseconds =
-        contender.failureTimeout().map(t -> t.toMillis() / 10 / MISSED_ADVERTISEMENTS).orElse(100L);
+        contender.lossDetection().map(t -> t.toMillis() / 10 / MISSED_ADVERTISEMENTS).orElse(100L);
     KeepalivedAddress service = new KeepalivedAddress(Lab.create(plan));
     try {
       int priority = MAX_PRIORITY;

@@ -13,12 +13,12 @@ import java.util.List;
 /** Measures a cluster with many resources. Each run has a new lab; see {@link ScaleRun}. */
 record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark {
   /** The loss detection time of both stacks, which is Corosync's default for two nodes. */
-  private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration LOSS_DETECTION = Duration.ofSeconds(3);
 
   /**
    * The loss detection time for more than three nodes, which is about Corosync's default for 16.
    */
-  private static final Duration LARGE_FAILURE_TIMEOUT = Duration.ofSeconds(12);
+  private static final Duration LARGE_LOSS_DETECTION = Duration.ofSeconds(12);
 
   /** The approximate size of a resource's configuration, or of its history on one node. */
   private static final int CIB_ENTRY_BYTES = 1024;
@@ -34,7 +34,7 @@ record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark 
     LabPlan plan = settings.plan(LabPlan.numbered(size.nodes()));
     while (runs.size() < settings.runs() && runs.stream().allMatch(run -> run.timedOut() == null)) {
       ClusterStack stack =
-          stack().failureTimeout(size.nodes() > 3 ? LARGE_FAILURE_TIMEOUT : FAILURE_TIMEOUT);
+          stack().lossDetection(size.nodes() > 3 ? LARGE_LOSS_DETECTION : LOSS_DETECTION);
       try (WebCluster cluster = WebCluster.start(plan, stack, AddressService.ADDRESS_NUMBER)) {
         Run run = new ScaleRun(cluster, size.resources()).measure();
         runs.add(run);

@@ -51,7 +51,7 @@ class EveryBusTest {
     }
     RulemakerStack stack =
         bus == Bus.KAFKA
-            ? new RulemakerStack(ChildJvm.testClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
+            ? new RulemakerStack(ChildJvm.testClassPath(), 1).lossDetection(KAFKA_TIMEOUT)
             : new RulemakerStack();
     try (LiveCluster cluster =
         LiveCluster.start(

@@ -61,7 +61,7 @@ final class LiveCluster implements AutoCloseable {
    */
   static LiveCluster startWithLongTimeout(String name, List<LabHost> hosts, String... programs)
       throws LabException {
-    return start(name, new RulemakerStack().failureTimeout(Duration.ofSeconds(4)), hosts, programs);
+    return start(name, new RulemakerStack().lossDetection(Duration.ofSeconds(4)), hosts, programs);
   }
 
   /** Starts a cluster with the given stack, for example to use another message bus. */

@@ -7,7 +7,7 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
-import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -136,7 +136,7 @@ class MembersLabTest {
     add(second, dead);
     // The next heartbeat shows the new member that both members have been connected, without which
     // it cannot have quorum alone.
-    Lab.pause(FailureTimeout.DEFAULT.ms());
+    Lab.pause(LossDetection.DEFAULT.ms());
     assertUndisturbed(second, startMs);
 
     cluster.lab().powerOff(second);

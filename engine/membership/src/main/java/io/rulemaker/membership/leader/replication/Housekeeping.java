@@ -11,8 +11,8 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.ClusterProperties;
-import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.LocalTime;
 import java.time.ZoneId;
@@ -35,7 +35,7 @@ public final class Housekeeping {
 
   /** The properties that the leader adds if they are missing. */
   private static final List<String> DEFAULTED =
-      List.of("cluster-name", LocalTime.OPTION, FailureTimeout.PROPERTY);
+      List.of("cluster-name", LocalTime.OPTION, LossDetection.PROPERTY);
 
   private static final String SET = "cib-bootstrap-options";
 
@@ -69,11 +69,11 @@ public final class Housekeeping {
             : options.flag("have-watchdog", false);
     addMembers(configuration, members);
     complete(configuration, members, armed, self.settings().cluster(), self.settings().zone());
-    FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
-    if (!own.equals(FailureTimeout.DEFAULT)) {
+    LossDetection own = new LossDetection(self.settings().leaseMs());
+    if (!own.equals(LossDetection.DEFAULT)) {
       // Store this node's loss detection time in the configuration, so that the value stays the
       // same after a leader change.
-      property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
+      property(configuration, LossDetection.PROPERTY, own.toString(), false);
     }
     addExecutors(configuration);
   }

@@ -10,11 +10,11 @@ import java.util.function.UnaryOperator;
  *
  * @param ms the timeout in ms, which is also the duration of the leader's lease
  */
-public record FailureTimeout(long ms) {
+public record LossDetection(long ms) {
   /** The cluster property that sets the timeout. */
   public static final String PROPERTY = "loss-detection";
 
-  public static final FailureTimeout DEFAULT = new FailureTimeout(1_000);
+  public static final LossDetection DEFAULT = new LossDetection(1_000);
 
   /** The minimum timeout, in ms. With a shorter timeout, a busy host would be considered lost. */
   public static final long MIN_MS = 300;
@@ -50,9 +50,9 @@ public record FailureTimeout(long ms) {
    * @param properties returns the value of a property, or null if it is not set
    * @return empty if the property is not set, is not a duration, or is out of range
    */
-  public static Optional<FailureTimeout> configured(UnaryOperator<String> properties) {
+  public static Optional<LossDetection> configured(UnaryOperator<String> properties) {
     long ms = Durations.intervalMs(properties.apply(PROPERTY));
-    return isValid(ms) ? Optional.of(new FailureTimeout(ms)) : Optional.empty();
+    return isValid(ms) ? Optional.of(new LossDetection(ms)) : Optional.empty();
   }
 
   public static boolean isValid(long ms) {

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that all nodes use the same loss detection time and that changing it online is safe. */
-class FailureTimeoutTest {
+class LossDetectionTest {
   /** Three members with watchdogs; a is the leader, and db runs on c. */
   private final ScriptedCluster cluster = WatchdogClusters.three("c");
 
   @Test
   void usesLeaderTimeoutWhenLocalSettingsDiffer() {
-    cluster.virtual.machine("a").setLocalFailureTimeout(5_000);
+    cluster.virtual.machine("a").setLocalLossDetection(5_000);
     start();
     cluster.run(60_000);
 
@@ -33,7 +33,7 @@ class FailureTimeoutTest {
 
   @Test
   void prefersClusterPropertyOverNodeFileOnMembersAndExecutors() throws EditException {
-    cluster.virtual.machine("a").setLocalFailureTimeout(5_000);
+    cluster.virtual.machine("a").setLocalLossDetection(5_000);
     cluster.addExecutor("x");
     start();
 
@@ -101,6 +101,6 @@ class FailureTimeoutTest {
   }
 
   private List<Long> timeouts() {
-    return cluster.virtual.all().stream().map(each -> each.service().failureTimeoutMs()).toList();
+    return cluster.virtual.all().stream().map(each -> each.service().lossDetectionMs()).toList();
   }
 }
