@@ -142,7 +142,7 @@ class AdminTest {
             ChangeOptions.DEFAULT);
 
     assertTrue(result.changed());
-    assertTrue(result.warnings().toString().contains("fence check"), result.toString());
+    assertTrue(result.warnings().toString().contains("cluster watchdog enable"), result.toString());
   }
 
   @Test

@@ -12,6 +12,7 @@ import time
 RUNS, LOCAL, OTHER = int(sys.argv[1]), sys.argv[2], sys.argv[3]
 TOOLS = {"rulemaker": "/var/lib/rulemaker/tools", "pacemaker": "/usr/sbin"}
 EFFECT_TIMEOUT_SECONDS = 60
+ALREADY_ON_NODE = 108  # an exit code of crm_resource --move
 TAKES_EFFECT = "crm_resource --move, until started"
 
 # For each task: Rulemaker's command, its counterpart, and the tool call that reverts either.
@@ -47,7 +48,9 @@ def words(template, product, run=0):
 
 def prepare(template, product):
     if template:
-        subprocess.run(words(template, product), check=True, capture_output=True)
+        result = subprocess.run(words(template, product), capture_output=True)
+        if result.returncode != ALREADY_ON_NODE:
+            result.check_returncode()
     time.sleep(0.5)  # A cluster looks idle until it reacts to the change.
     subprocess.run(words("{tools}/crm_resource --wait", product), check=True)
 
