@@ -294,4 +294,28 @@ class AdminTest {
 
     assertTrue(warnings.toString().contains("only n2 has stored are lost"), warnings::toString);
   }
+
+  @Test
+  void rejectsRemovalOfTheLastMeansOfFencing() {
+    cluster.members(List.of("n1", "n2", "n3"));
+    Change device =
+        ConfigurationChanges.define(List.of("primitive", "power", "stonith:fence_dummy"));
+    operator.apply(device, ChangeOptions.DEFAULT);
+    operator.apply(
+        ConfigurationChanges.setProperties(Map.of("stonith-enabled", "true")),
+        ChangeOptions.DEFAULT);
+    Change delete = ConfigurationChanges.delete(List.of("power"));
+    assertEquals(
+        AdminException.Kind.INVALID_CONFIGURATION,
+        failure(() -> operator.apply(delete, ChangeOptions.DEFAULT)));
+
+    operator.apply(
+        ConfigurationChanges.setProperties(
+            Map.of("have-watchdog", "true", "stonith-watchdog-timeout", "-1")),
+        ChangeOptions.DEFAULT);
+    operator.apply(delete, ChangeOptions.DEFAULT);
+    assertEquals(
+        AdminException.Kind.INVALID_CONFIGURATION,
+        failure(() -> operator.apply(WatchdogChanges.disable(), DRY_RUN)));
+  }
 }

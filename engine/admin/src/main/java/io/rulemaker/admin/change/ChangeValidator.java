@@ -43,11 +43,12 @@ record ChangeValidator(
    */
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
-    if (enablesWatchdogFencing(changed)) {
-      // Validate as if have-watchdog=true, which the leader sets once a member arms its watchdog.
-      Element armed = new ConfigurationEdit(changed).property("have-watchdog", "true").result();
-      changed = Cibs.with(changed, armed);
-      if (!armsWatchdogs(changed)) {
+    boolean watchdogs = usesWatchdogFencing(changed);
+    if (watchdogs != usesWatchdogFencing(state.cib())) {
+      // Validate with the value of have-watchdog that the leader will set after the change.
+      ConfigurationEdit edit = new ConfigurationEdit(changed);
+      changed = Cibs.with(changed, edit.property("have-watchdog", "" + watchdogs).result());
+      if (watchdogs && !armsWatchdogs(changed)) {
         warnings.accept(
             "warning: watchdog fencing works only on members that have armed a watchdog; arm them"
                 + " with 'rulemaker cluster watchdog enable'");
@@ -115,24 +116,30 @@ record ChangeValidator(
     return new WatchdogOptions(properties::value).deviceTimeoutMs().orElse(0) > 0;
   }
 
-  private boolean enablesWatchdogFencing(Element changed) {
-    ClusterProperties before = ClusterProperties.of(state.cib(), Cibs.nowSeconds());
-    ClusterProperties after = ClusterProperties.of(changed, Cibs.nowSeconds());
-    return after.fencingEnabled()
-        && new WatchdogOptions(after::value).isEnabled()
-        && !new WatchdogOptions(before::value).isEnabled();
+  private static boolean usesWatchdogFencing(Element cib) {
+    ClusterProperties properties = ClusterProperties.of(cib, Cibs.nowSeconds());
+    return properties.fencingEnabled() && new WatchdogOptions(properties::value).isEnabled();
+  }
+
+  private static int fenceDevices(Element cib) {
+    return cib.findAll(element -> element.is("primitive") && "stonith".equals(element.get("class")))
+        .size();
   }
 
   /** Returns the new errors that are not tolerated, and warns about all other new problems. */
   private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
     Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
     Element after = changed.getOrCreateChild("configuration").child("crm_config");
-    boolean sameProperties = before != null && after != null && before.contentEquals(after);
+    boolean sameFencing =
+        before != null
+            && after != null
+            && before.contentEquals(after)
+            && fenceDevices(changed) >= fenceDevices(state.cib());
     List<Problem> errors = new ArrayList<>();
     for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
       // Adding the first resource can expose an error in unchanged cluster properties, such as
       // fencing without a device. Report that error as a warning.
-      boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
+      boolean exposed = sameFencing && String.valueOf(problem.where()).startsWith("<crm_config");
       if (problem.severity() == Severity.ERROR && !tolerated.test(problem) && !exposed) {
         errors.add(problem);
       } else {
