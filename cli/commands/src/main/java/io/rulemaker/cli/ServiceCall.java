@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.LiveConnector;
@@ -12,6 +13,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.CallingProcess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,7 +23,8 @@ import java.util.function.Consumer;
  *
  * <p>A caller that gets no answer starts over in its own process. So that this never repeats a
  * change or a line of output, the caller must confirm that it is still waiting before either. From
- * then on it confirms every request, so that the command ends when the user interrupts it.
+ * then on it confirms every request. If the user interrupts the command, one request fails, and the
+ * later ones pass, so that the command can revert an unfinished change.
  */
 final class ServiceCall implements LiveConnector, LiveConnection {
   private final CallingProcess process;
@@ -31,6 +34,8 @@ final class ServiceCall implements LiveConnector, LiveConnection {
   private final Console console;
   private final List<Runnable> unsentOutput = new ArrayList<>();
   private boolean repeatable = true;
+  private boolean confirmed;
+  private boolean interrupted;
 
   ServiceCall(CallingProcess process, LiveConnection member, Caller caller, Analyzer analyzer) {
     this.process = process;
@@ -73,11 +78,22 @@ final class ServiceCall implements LiveConnector, LiveConnection {
   @Override
   public Reply ask(Command command) {
     repeatable &= command instanceof Command.Query && unsentOutput.isEmpty();
-    if (!repeatable) {
-      sendOutput();
-      process.confirmWaiting();
+    if (!repeatable && !interrupted) {
+      confirmWaiting();
     }
     return member.ask(command);
+  }
+
+  private void confirmWaiting() {
+    try {
+      sendOutput();
+      process.confirmWaiting();
+      confirmed = true;
+    } catch (UncheckedIOException e) {
+      // A caller that has never confirmed may be running the command itself by now.
+      interrupted = confirmed;
+      throw AdminException.Kind.UNREACHABLE.exception(e, "The command was interrupted.");
+    }
   }
 
   @Override

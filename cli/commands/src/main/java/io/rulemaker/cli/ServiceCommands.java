@@ -52,7 +52,9 @@ public final class ServiceCommands implements HostedCommands {
           "property",
           Set.of("list", "set"),
           "configure",
-          Set.of("show", "delete"));
+          Set.of("show", "delete"),
+          "cluster",
+          Set.of("watchdog"));
 
   /** The options that select another member, or that run until the user interrupts them. */
   private static final Set<String> LOCAL_OPTIONS =

@@ -60,6 +60,7 @@ class ServiceCommandsTest {
   private Analyzer analyzer = Analyzer.IN_PROCESS;
   private Duration timeout = ToolServer.CALL_TIMEOUT;
   private ToolServer server;
+  private volatile boolean killed;
 
   @BeforeEach
   void installPackage() throws IOException {
@@ -192,21 +193,62 @@ class ServiceCommandsTest {
     assertEquals(1, changes.size());
   }
 
-  /** The JVM applies the change, so a service that resumes must not apply it too. */
   @Test
-  void dropsChangeOfCallerThatHasStartedOver() throws Exception {
-    installClient(1);
-    CompletableFuture<Void> resume = new CompletableFuture<>();
+  void interruptedRestartDoesNotLeaveResourceStopped() throws IOException {
+    cluster.carriesOut = true;
+    ToolServer.Handler tools =
+        new ServiceTools(
+            "n1",
+            user ->
+                (command, callback) -> {
+                  Reply reply = cluster.ask(command);
+                  if (isStopped()) {
+                    killClient();
+                  }
+                  callback.accept(reply);
+                },
+            analyzer,
+            new ServiceCommands());
+    CompletableFuture<Void> ended = listenUntilEnded(tools);
+
+    shell("echo $$ > pid; exec ./rulemaker resource restart web");
+    ended.join();
+
+    assertTrue(killed, "the restart never stopped the resource");
+    assertFalse(isStopped());
+  }
+
+  @Test
+  void writeErrorDoesNotAbandonRestart() throws IOException {
+    cluster.carriesOut = true;
+    List<Command> changes = serveAndRecordChanges(() -> {});
+
+    assertEquals(74, shell("./rulemaker resource restart web > /dev/full").exitCode());
+    assertEquals(2, changes.size());
+    assertFalse(isStopped());
+  }
+
+  private boolean isStopped() {
+    return CibWriter.write(cluster.cib.child("configuration")).contains("Stopped");
+  }
+
+  private void killClient() {
+    try {
+      long pid = Long.parseLong(Files.readString(home.resolve("pid")).strip());
+      if (!killed) {
+        killed = true;
+        ProcessHandle client = ProcessHandle.of(pid).orElseThrow();
+        client.destroy();
+        client.onExit().join();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts the server, and returns a future that completes when its first call ends. */
+  private CompletableFuture<Void> listenUntilEnded(ToolServer.Handler tools) throws IOException {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    List<Command> commands = new CopyOnWriteArrayList<>();
-    MemberAccess access =
-        user ->
-            (command, callback) -> {
-              resume.join();
-              commands.add(command);
-              callback.accept(cluster.ask(command));
-            };
-    ServiceTools tools = new ServiceTools("n1", access, analyzer, new ServiceCommands());
     listen(
         (user, words, process) -> {
           try {
@@ -216,6 +258,24 @@ class ServiceCommandsTest {
           }
         });
     server.start();
+    return ended;
+  }
+
+  /** The JVM applies the change, so a service that resumes must not apply it too. */
+  @Test
+  void dropsChangeOfCallerThatHasStartedOver() throws Exception {
+    installClient(1);
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    List<Command> commands = new CopyOnWriteArrayList<>();
+    MemberAccess access =
+        user ->
+            (command, callback) -> {
+              resume.join();
+              commands.add(command);
+              callback.accept(cluster.ask(command));
+            };
+    CompletableFuture<Void> ended =
+        listenUntilEnded(new ServiceTools("n1", access, analyzer, new ServiceCommands()));
 
     assertStartsJvm("resource move web n2");
     resume.complete(null);
