@@ -57,13 +57,18 @@ public record PolicySource(String file, String text) {
     return sources;
   }
 
+  /** Returns whether a directory entry is a policy. Hidden files, such as an editor's, are not. */
+  public static boolean isPolicyFile(Path entry) {
+    return entry.getFileName().toString().matches("[^.].*\\.drl");
+  }
+
   /** Returns the policy files in a directory, or the path itself if it is not a directory. */
   private static List<Path> expand(Path path, List<String> problems) {
     if (!Files.isDirectory(path)) {
       return List.of(path);
     }
     try (Stream<Path> entries = Files.list(path)) {
-      return entries.filter(file -> file.toString().endsWith(".drl")).sorted().toList();
+      return entries.filter(PolicySource::isPolicyFile).sorted().toList();
     } catch (IOException e) {
       problems.add(describe(path, e));
       return List.of();

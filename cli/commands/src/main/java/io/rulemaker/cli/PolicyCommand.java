@@ -250,7 +250,10 @@ final class PolicyCommand {
   private static List<Path> testFiles(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       List<Path> tests =
-          files.filter(file -> file.toString().matches(".*\\.ya?ml")).sorted().toList();
+          files
+              .filter(file -> file.getFileName().toString().matches("[^.].*\\.ya?ml"))
+              .sorted()
+              .toList();
       if (tests.isEmpty()) {
         throw NOT_FOUND.exception("No tests found in '%s': add a .yaml file.", directory);
       }

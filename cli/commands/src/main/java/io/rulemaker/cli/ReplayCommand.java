@@ -232,7 +232,7 @@ final class ReplayCommand implements Callable<Integer> {
     try (Stream<Path> files = Files.walk(path)) {
       List<Path> found =
           files
-              .filter(file -> file.toString().endsWith(".yaml"))
+              .filter(file -> String.valueOf(file.getFileName()).matches("[^.].*\\.yaml"))
               .filter(file -> !file.toString().contains("/target/"))
               .sorted()
               .toList();

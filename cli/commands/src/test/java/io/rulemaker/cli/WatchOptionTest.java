@@ -167,4 +167,17 @@ class WatchOptionTest {
     save("p.drl", BAN.replace("NODE", "n1"));
     assertNextRunPrints("1 passed, 0 failed");
   }
+
+  @Test
+  void ignoresLockFilesOfEditors() throws Exception {
+    save("a.crm", CLUSTER);
+    save("s.yaml", scenario("locked", "a.crm") + "policies: [.]\n");
+    save("ban.drl", BAN.replace("NODE", "other"));
+    for (String name : List.of(".#s.yaml", ".#ban.drl")) {
+      Files.createSymbolicLink(directory.resolve(name), Path.of("user@host.1"));
+    }
+
+    assertEquals(
+        0, Main.run(new String[] {"replay", "-q", directory.toString()}, console), "" + out);
+  }
 }

@@ -16,6 +16,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -64,7 +65,7 @@ public final class ConfigurationChanges {
   public static Change delete(List<String> ids) {
     return Change.edit(
         (edit, state) -> {
-          for (String id : ids) {
+          for (String id : new LinkedHashSet<>(ids)) {
             if (edit.tree().find(id) == null && edit.tree().findNode(id) != null) {
               NodeChanges.delete(edit, state, id);
             } else {

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Option;
@@ -24,6 +26,10 @@ class WaitingSession extends MutatingSession {
 
   @Override
   public ChangeOptions options() {
+    if (timeoutSeconds < 0) {
+      throw INVALID_ARGUMENT.exception(
+          "Invalid --timeout '%s': expected a number of seconds from 0.", timeoutSeconds);
+    }
     return new ChangeOptions(super.options().dryRun(), false, await, timeoutSeconds, 0);
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,5 +97,28 @@ class ConfigurationFilesTest extends LiveConnectionTest {
     assertTrue(section("crm_config").contains("batch-limit"));
     ok("configure", "replace", old);
     assertFalse(section("crm_config").contains("batch-limit"));
+  }
+
+  @Test
+  void rejectsCleanupOfNodeInFileWithoutStatus() throws IOException {
+    Path file = directory.resolve("plain.xml");
+    Element cib = cluster.cib.copy();
+    cib.removeChildren(child -> child.is("status"));
+    Files.writeString(file, CibWriter.write(cib));
+
+    refused(65, "-f", file.toString(), "resource", "cleanup", "vip", "n1");
+  }
+
+  @Test
+  void rejectsNegativeTimeoutBeforeChangingAnything() {
+    refused(64, "resource", "stop", "vip", "--wait", "--timeout", "-1");
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void deletesObjectThatIsNamedTwice() {
+    ok("configure", "primitive", "twice", "ocf:heartbeat:Dummy");
+    ok("configure", "delete", "twice", "twice");
+    assertFalse(section("resources").contains("twice"));
   }
 }

@@ -53,12 +53,13 @@ public final class StatusDocument {
     }
   }
 
-  /** Returns the node states of a CIB, which must have a status section. */
+  /** Returns the node states of a CIB; none if it has no status section. */
   public static List<Element> statesOf(Element cib) {
-    return cib.child("status").children("node_state");
+    Element status = cib.child("status");
+    return status == null ? List.of() : status.children("node_state");
   }
 
-  /** Returns a node's state from a CIB, which must have a status section. */
+  /** Returns a node's state from a CIB, if it has one. */
   public static Optional<Element> stateOf(Element cib, String node) {
     return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
   }

@@ -150,7 +150,7 @@ public final class PolicyWatcher {
       } else if (Files.isDirectory(path)) {
         try (Stream<Path> entries = Files.list(path)) {
           entries
-              .filter(file -> file.toString().endsWith(".drl") && !Files.isDirectory(file))
+              .filter(file -> PolicySource.isPolicyFile(file) && !Files.isDirectory(file))
               .sorted()
               .forEach(file -> read(file, sources, unreadable));
         }
