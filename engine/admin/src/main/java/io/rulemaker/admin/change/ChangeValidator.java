@@ -44,7 +44,8 @@ record ChangeValidator(
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
     boolean watchdogs = usesWatchdogFencing(changed);
-    if (watchdogs != usesWatchdogFencing(state.cib())) {
+    boolean fences = ClusterProperties.of(changed, Cibs.nowSeconds()).fencingEnabled();
+    if (fences && watchdogs != usesWatchdogFencing(state.cib())) {
       // Validate with the value of have-watchdog that the leader will set after the change.
       ConfigurationEdit edit = new ConfigurationEdit(changed);
       changed = Cibs.with(changed, edit.property("have-watchdog", "" + watchdogs).result());
@@ -118,7 +119,7 @@ record ChangeValidator(
 
   private static boolean usesWatchdogFencing(Element cib) {
     ClusterProperties properties = ClusterProperties.of(cib, Cibs.nowSeconds());
-    return properties.fencingEnabled() && new WatchdogOptions(properties::value).isEnabled();
+    return new WatchdogOptions(properties::value).isEnabled();
   }
 
   private static int fenceDevices(Element cib) {
