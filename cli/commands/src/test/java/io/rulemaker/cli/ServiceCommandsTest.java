@@ -223,7 +223,9 @@ class ServiceCommandsTest {
     cluster.carriesOut = true;
     List<Command> changes = serveAndRecordChanges(() -> {});
 
-    assertEquals(74, shell("./rulemaker resource restart web > /dev/full").exitCode());
+    ChildCommand result = shell("./rulemaker resource restart vip > /dev/full");
+
+    assertEquals(74, result.exitCode(), result.output());
     assertEquals(2, changes.size());
     assertFalse(isStopped());
   }

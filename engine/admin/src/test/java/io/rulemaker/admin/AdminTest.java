@@ -316,6 +316,6 @@ class AdminTest {
     operator.apply(delete, ChangeOptions.DEFAULT);
     assertEquals(
         AdminException.Kind.INVALID_CONFIGURATION,
-        failure(() -> operator.apply(WatchdogChanges.disable(), DRY_RUN)));
+        failure(() -> operator.apply(WatchdogChanges.disable(), ChangeOptions.DEFAULT)));
   }
 }

@@ -100,7 +100,7 @@ class ConfigurationFilesTest extends LiveConnectionTest {
   }
 
   @Test
-  void rejectsCleanupOfNodeInFileWithoutStatus() throws IOException {
+  void rejectsCleanupOfNodeInFileWithoutStatus(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("plain.xml");
     Element cib = cluster.cib.copy();
     cib.removeChildren(child -> child.is("status"));
