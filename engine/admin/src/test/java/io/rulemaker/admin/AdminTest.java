@@ -296,6 +296,23 @@ class AdminTest {
   }
 
   @Test
+  void rejectsRemovalOfTheLastFenceDeviceIfItUsesATemplate() {
+    for (String statement :
+        List.of(
+            "rsc_template switch stonith:fence_dummy",
+            "primitive power @switch",
+            "property stonith-enabled=true")) {
+      operator.apply(
+          ConfigurationChanges.define(List.of(statement.split(" "))), ChangeOptions.DEFAULT);
+    }
+    Change delete = ConfigurationChanges.delete(List.of("power"));
+
+    assertEquals(
+        AdminException.Kind.INVALID_CONFIGURATION,
+        failure(() -> operator.apply(delete, ChangeOptions.DEFAULT)));
+  }
+
+  @Test
   void rejectsRemovalOfTheLastMeansOfFencing() {
     cluster.members(List.of("n1", "n2", "n3"));
     Change device =

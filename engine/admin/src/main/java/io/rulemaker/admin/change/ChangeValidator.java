@@ -122,25 +122,25 @@ record ChangeValidator(
     return new WatchdogOptions(properties::value).isEnabled();
   }
 
-  private static int fenceDevices(Element cib) {
-    return cib.findAll(element -> element.is("primitive") && "stonith".equals(element.get("class")))
-        .size();
+  /** Returns whether the cluster has no resources yet, and a change keeps its properties. */
+  private boolean addsFirstResources(Element changed) {
+    Element current = state.cib().getOrCreateChild("configuration");
+    Element before = current.child("crm_config");
+    Element after = changed.getOrCreateChild("configuration").child("crm_config");
+    return before != null
+        && after != null
+        && before.contentEquals(after)
+        && current.findAll(element -> element.is("primitive") || element.is("bundle")).isEmpty();
   }
 
   /** Returns the new errors that are not tolerated, and warns about all other new problems. */
   private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
-    Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
-    Element after = changed.getOrCreateChild("configuration").child("crm_config");
-    boolean sameFencing =
-        before != null
-            && after != null
-            && before.contentEquals(after)
-            && fenceDevices(changed) >= fenceDevices(state.cib());
     List<Problem> errors = new ArrayList<>();
+    boolean firstResources = addsFirstResources(changed);
     for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
-      // Adding the first resource can expose an error in unchanged cluster properties, such as
-      // fencing without a device. Report that error as a warning.
-      boolean exposed = sameFencing && String.valueOf(problem.where()).startsWith("<crm_config");
+      // Fencing without a device is no error in an empty cluster, but the resources did not cause
+      // it.
+      boolean exposed = firstResources && String.valueOf(problem.where()).startsWith("<crm_config");
       if (problem.severity() == Severity.ERROR && !tolerated.test(problem) && !exposed) {
         errors.add(problem);
       } else {
