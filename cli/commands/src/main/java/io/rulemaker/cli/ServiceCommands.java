@@ -50,7 +50,7 @@ public final class ServiceCommands implements HostedCommands {
           "node",
           Set.of("list", "standby", "online", "maintenance", "ready", "attribute"),
           "property",
-          Set.of("list", "set"),
+          Set.of("list", "set", "unset"),
           "configure",
           Set.of("show", "delete"),
           "cluster",
