@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  *
  * <p>A caller that gets no answer starts over in its own process. So that this never repeats a
  * change or a line of output, the caller must confirm that it is still waiting before either. From
- * then on it confirms every request. If the user interrupts the command, one request fails, and the
- * later ones pass, so that the command can revert an unfinished change.
+ * then on the command runs to its end even if the caller exits, so that no change is left half
+ * done.
  */
 final class ServiceCall implements LiveConnector, LiveConnection {
   private final CallingProcess process;
@@ -35,7 +35,7 @@ final class ServiceCall implements LiveConnector, LiveConnection {
   private final List<Runnable> unsentOutput = new ArrayList<>();
   private boolean repeatable = true;
   private boolean confirmed;
-  private boolean interrupted;
+  private boolean callerGone;
 
   ServiceCall(CallingProcess process, LiveConnection member, Caller caller, Analyzer analyzer) {
     this.process = process;
@@ -78,7 +78,7 @@ final class ServiceCall implements LiveConnector, LiveConnection {
   @Override
   public Reply ask(Command command) {
     repeatable &= command instanceof Command.Query && unsentOutput.isEmpty();
-    if (!repeatable && !interrupted) {
+    if (!repeatable && !callerGone) {
       confirmWaiting();
     }
     return member.ask(command);
@@ -90,9 +90,10 @@ final class ServiceCall implements LiveConnector, LiveConnection {
       process.confirmWaiting();
       confirmed = true;
     } catch (UncheckedIOException e) {
-      // A caller that has never confirmed may be running the command itself by now.
-      interrupted = confirmed;
-      throw AdminException.Kind.UNREACHABLE.exception(e, "The command was interrupted.");
+      if (!confirmed) { // The caller may be running the command itself by now.
+        throw AdminException.Kind.UNREACHABLE.exception(e, "The command was interrupted.");
+      }
+      callerGone = true;
     }
   }
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,16 +194,19 @@ class ServiceCommandsTest {
     assertEquals(1, changes.size());
   }
 
-  @Test
-  void interruptedRestartDoesNotLeaveResourceStopped() throws IOException {
+  /** The cases cover each request from the stop to the one that starts the resource again. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void interruptedRestartDoesNotLeaveResourceStopped(int requestsWhileStopped) throws IOException {
     cluster.carriesOut = true;
+    AtomicInteger requests = new AtomicInteger();
     ToolServer.Handler tools =
         new ServiceTools(
             "n1",
             user ->
                 (command, callback) -> {
                   Reply reply = cluster.ask(command);
-                  if (isStopped()) {
+                  if (isStopped() && requests.incrementAndGet() == requestsWhileStopped) {
                     killClient();
                   }
                   callback.accept(reply);
@@ -237,12 +241,10 @@ class ServiceCommandsTest {
   private void killClient() {
     try {
       long pid = Long.parseLong(Files.readString(home.resolve("pid")).strip());
-      if (!killed) {
-        killed = true;
-        ProcessHandle client = ProcessHandle.of(pid).orElseThrow();
-        client.destroy();
-        client.onExit().join();
-      }
+      killed = true;
+      ProcessHandle client = ProcessHandle.of(pid).orElseThrow();
+      client.destroy();
+      client.onExit().join();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

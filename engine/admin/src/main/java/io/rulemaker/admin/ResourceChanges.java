@@ -7,6 +7,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ExpectedState;
+import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
@@ -107,6 +108,10 @@ public final class ResourceChanges {
    * @param node if not null, the restart fails unless this is the only node that runs the resource
    */
   public static Change restart(String id, String node) {
+    return Uninterruptible.change(stopAndStart(id, node));
+  }
+
+  private static Change stopAndStart(String id, String node) {
     return context -> {
       context.rejectUndoDelay();
       Set<String> nodes = activeNodes(context.state(), id);

@@ -9,6 +9,7 @@ import static io.rulemaker.scheduler.config.WatchdogOptions.PROPERTY;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
@@ -53,6 +54,10 @@ public final class WatchdogChanges {
           "Invalid watchdog timeout '%s': expected %s.",
           text(timeoutMs), WatchdogOptions.DEVICE_RANGE);
     }
+    return Uninterruptible.change(armAndEnable(timeoutMs));
+  }
+
+  private static Change armAndEnable(long timeoutMs) {
     return context -> {
       Reply.State state = context.state();
       Map<String, WatchdogStatus> members = statuses(context);

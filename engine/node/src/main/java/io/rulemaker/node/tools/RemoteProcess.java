@@ -58,6 +58,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   private int reservedBytes;
   private boolean repeatable = true;
   private volatile long confirmedNanos = System.nanoTime();
+  private volatile boolean confirmed;
 
   /** Thrown to abort a call that must be rerun in the caller's own process. */
   static final class OwnProcessRequired extends RuntimeException {
@@ -158,6 +159,12 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
     flush();
     receive("D");
     confirmedNanos = System.nanoTime();
+    confirmed = true;
+  }
+
+  /** Returns whether {@link #confirmWaiting} has succeeded, so that a change may be in progress. */
+  boolean hasConfirmed() {
+    return confirmed;
   }
 
   /** Returns the time since the call began, or since the last {@link #confirmWaiting}. */

@@ -130,7 +130,10 @@ public final class ToolServer implements AutoCloseable {
     Runnable check =
         () -> {
           if (channel.isOpen() && process.unconfirmedTime().compareTo(timeout) >= 0) {
-            expire(channel, user, thread);
+            expire(channel, user);
+            if (!process.hasConfirmed()) { // A change that has begun runs to its end.
+              thread.interrupt(); // Aborts the call when it next blocks or sends a request.
+            }
           }
         };
     long periodMs = Math.max(1, timeout.toMillis() / CHECKS_PER_TIMEOUT);
@@ -169,14 +172,12 @@ public final class ToolServer implements AutoCloseable {
     }
   }
 
-  /** Disconnects the client, and aborts the call when it next blocks or sends a request. */
-  private void expire(SocketChannel channel, String user, Thread call) {
+  private void expire(SocketChannel channel, String user) {
     LOG.warn(
         "A command of user '{}' timed out after {} s; closing its connection",
         user,
         timeout.toSeconds());
     disconnect(channel);
-    call.interrupt();
   }
 
   private static void disconnect(SocketChannel channel) {

@@ -3,6 +3,7 @@ package io.rulemaker.tools.resource;
 import io.rulemaker.admin.ResourceChanges;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.edit.MoveTarget;
@@ -73,7 +74,9 @@ record Restart(Request request) {
       throw ExitStatus.UNSAFE.exception("Unmanaged resources cannot be restarted.");
     }
     if (node != null && active.size() > 1) {
-      restartOn(resource, node);
+      try (Uninterruptible ignored = new Uninterruptible()) {
+        restartOn(resource, node);
+      }
     } else {
       ChangeOptions options = new ChangeOptions(false, true, true, timeoutSeconds(), 0);
       request

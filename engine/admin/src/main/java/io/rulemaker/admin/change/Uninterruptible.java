@@ -1,0 +1,40 @@
+package io.rulemaker.admin.change;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Delays the exit of this process, such as after Ctrl-C, until it is closed. It protects an
+ * operation whose intermediate state must not last, such as the stopped resource of a restart.
+ */
+public final class Uninterruptible implements AutoCloseable {
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final Thread hook = new Thread(this::delayExit, "finish-operation");
+
+  /** Begins the protection; throws {@link IllegalStateException} if the process is exiting. */
+  public Uninterruptible() {
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /** Returns a change that is protected while it runs. */
+  public static Change change(Change steps) {
+    return context -> {
+      try (Uninterruptible ignored = new Uninterruptible()) {
+        steps.run(context);
+      }
+    };
+  }
+
+  private void delayExit() {
+    System.err.println("Interrupted: finishing the operation before exiting.");
+    closed.join();
+  }
+
+  @Override
+  public void close() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException exiting) {
+      closed.complete(null);
+    }
+  }
+}
