@@ -150,8 +150,8 @@ class KafkaSecurityTest {
       String address = "127.0.0.1:" + serverSocket.getLocalPort();
       long startNs = System.nanoTime();
       try (WatchedMember member = member("closed", address, Map.of())) {
-        String line = member.awaitLinkError(0);
-        assertTrue(line.startsWith("brokers '" + address + "' are not responding; check "), line);
+        String line = member.await(0, text -> text.contains("Kafka: brokers"), "a broker error");
+        assertTrue(line.contains("brokers '" + address + "' are not responding; check "), line);
         Thread.sleep(2_000); // Let further connection attempts accumulate.
       }
       double seconds = (System.nanoTime() - startNs) / 1e9;

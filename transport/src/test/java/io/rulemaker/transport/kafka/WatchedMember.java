@@ -152,7 +152,10 @@ final class WatchedMember implements AutoCloseable {
   /** Waits for the log line that reports a broker problem, and returns it without its prefix. */
   String awaitLinkError(int mark) throws InterruptedException {
     String prefix = "LOG Cannot connect to Kafka: ";
-    String line = await(mark, text -> text.startsWith(prefix + "brokers"), "a broker error");
+    // On a busy host, an attempt can time out before the broker has rejected it.
+    Predicate<String> rejection =
+        text -> text.startsWith(prefix + "brokers") && !text.contains("are not responding");
+    String line = await(mark, rejection, "a broker error");
     return line.substring(prefix.length());
   }
 
