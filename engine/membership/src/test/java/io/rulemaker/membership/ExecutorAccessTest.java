@@ -6,10 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that an executor can change only its own state. */
 class ExecutorAccessTest {
@@ -53,6 +63,31 @@ class ExecutorAccessTest {
     assertTrue(before.contentEquals(configuration()));
     assertEquals(List.of(), cluster.fenced);
     assertFalse(ScriptedCluster.text(leader.state().cib()).contains("forged"));
+  }
+
+  /** The scheduler creates a node for a connection that is no longer configured. */
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "y", "unknown"})
+  void executorCannotAffectOtherNodeByReportingItsConnection(String node) {
+    PerformOperation earlier = cluster.performed.get(0);
+    AgentId agent = new AgentId("ocf", "pacemaker", "remote");
+    OperationRequest start =
+        new OperationRequest(node, agent, "start", 0, "x", Map.of(), Map.of(), 1_000, 0);
+    Event result =
+        new PerformOperation(earlier.key(), earlier.term(), "x", start)
+            .finished(OperationResult.done(0));
+
+    executor.step(new MemberInput.LocalEvent(result));
+    cluster.settle();
+
+    assertEquals(List.of(), cluster.fenced);
+    List<String> available =
+        new Scheduler(PolicySet.builtIn())
+            .schedule(new ClusterSnapshot(leader.state().cib(), 0)).cluster().nodes.stream()
+                .map(each -> each.name + (each.online() && !each.shuttingDown() ? "" : " is down"))
+                .sorted()
+                .toList();
+    assertEquals(List.of("a", "b", "c", "x", "y"), available);
   }
 
   @Test

@@ -86,6 +86,21 @@ class ExecutorParametersTest {
   static Stream<String> exclusions() {
     return Stream.of(
         BAN,
+        BAN.replace("rsc='db'", "rsc='db' role='Started'"),
+        BAN.replace("rsc='db'", "rsc-pattern='^d'"),
+        """
+        <rsc_location id='l' node='x' score='-INFINITY'>
+          <resource_set id='s'><resource_ref id='db'/></resource_set></rsc_location>
+        """,
+        """
+        <rsc_location id='l' rsc='fs' node='x' score='-INFINITY'/>
+        <rsc_colocation id='c' rsc='db' rsc-role='Started' with-rsc='fs' score='INFINITY'/>
+        """,
+        """
+        <rsc_location id='l' rsc='fs' node='x' score='-INFINITY'/>
+        <rsc_colocation id='c' score='INFINITY'><resource_set id='s'>
+          <resource_ref id='fs'/><resource_ref id='db'/></resource_set></rsc_colocation>
+        """,
         """
         <rsc_location id='l' rsc='db'><rule id='r' score='-INFINITY'>
           <expression id='e' attribute='#kind' operation='eq' value='remote'/></rule></rsc_location>
@@ -115,6 +130,49 @@ class ExecutorParametersTest {
 
     assertTrue(received("db").get(0).probes());
     assertTrue(receivedPassword("db"));
+  }
+
+  private void setOwnAttribute(String name, String value) {
+    cluster
+        .machine("x")
+        .answer(new Command.SubmitEvent(new Event.AttributeChanged("x", name, value)));
+    cluster.settle();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"#kind, remote, cluster", "#kind, remote, container", "#uname, x, z", "#id, x, z"})
+  void executorCannotEvadeBanByOverridingItsIdentity(String name, String actual, String forged) {
+    start(
+        """
+        <rsc_location id='l' rsc='db'><rule id='r' score='-INFINITY'>
+          <expression id='e' attribute='%s' operation='eq' value='%s'/></rule></rsc_location>
+        """
+            .formatted(name, actual));
+    assertFalse(receivedPassword("db"));
+
+    setOwnAttribute(name, forged);
+
+    assertFalse(receivedPassword("db"));
+  }
+
+  @Test
+  void badHealthDoesNotAdmitExecutorInOptInCluster() {
+    start(BAN);
+    cluster.setProperty("symmetric-cluster", "false");
+    setLocation("a", "INFINITY");
+    Machine member = cluster.machine("a");
+    Element configuration = member.state().cib().child("configuration").copy();
+    configuration
+        .child("crm_config")
+        .child("cluster_property_set")
+        .addPair("health", "node-health-strategy", "migrate-on-red");
+    member.answer(new Command.ChangeConfiguration(null, configuration, "health", "the test"));
+    cluster.settle();
+    assertFalse(receivedPassword("db"));
+
+    setOwnAttribute("#health-disk", "red");
+
+    assertFalse(receivedPassword("db"));
   }
 
   /** Makes a node report the success of an operation that it has not run, with x as its target. */

@@ -103,12 +103,15 @@ public final class ExecutorScope {
     BitSet named = new BitSet();
     for (Resource part = resource; part != null; part = part.parent) {
       for (LocationPreference location : locations.getOrDefault(part, List.of())) {
-        boolean binds = location.role() == Role.UNKNOWN && constraintIds.contains(location.id());
+        boolean configured = constraintIds.contains(location.id());
+        boolean binds = configured && location.role() == Role.UNKNOWN;
         location
             .scores()
             .forEach(
                 (node, score) -> {
-                  named.set(node.index);
+                  if (configured || score >= 0) {
+                    named.set(node.index);
+                  }
                   if (binds && score <= -Score.INFINITY) {
                     nodes.set(node.index);
                   }

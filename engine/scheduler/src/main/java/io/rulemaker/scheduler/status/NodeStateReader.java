@@ -20,6 +20,7 @@ import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads the attributes and state of cluster nodes from {@code <node_state>} (ST-1 to ST-9). */
 final class NodeStateReader {
@@ -75,6 +76,10 @@ final class NodeStateReader {
     }
     Map<String, String> merged = new HashMap<>();
     NvSets.merge(cluster, attributes, "instance_attributes", RuleInput.none(), merged, null);
+    if (node.isExecutor()) {
+      // An executor sets its own attributes, and must not evade a ban by posing as another node.
+      merged.keySet().removeAll(Set.of("#uname", "#id", "#kind"));
+    }
     node.override(merged);
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.config.LauncherLinker;
 import io.rulemaker.scheduler.config.ResourceReader;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -83,9 +84,12 @@ final class ResourceMapping {
   /**
    * Creates a resource that is in the history but no longer in the configuration (ST-21, M-5).
    *
-   * @return the resource, or null if the entry specifies no agent
+   * @return the resource, or null if the entry specifies no agent or an impossible one
    */
   Primitive createRemoved(Element history, Node node) {
+    if (node.isExecutor() && AgentName.of(history).isRemoteConnection()) {
+      return null; // Executors run no connections, and must not be able to invent a lost node.
+    }
     Primitive resource = ResourceReader.createRemoved(cluster, history);
     if (resource == null) {
       return null;
