@@ -3,6 +3,7 @@ package io.rulemaker.node.request;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.membership.Command;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -185,8 +187,24 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     }
     PolicyRecord.NONE.writeTo(part);
     Access.removeDigests(status);
+    removeHiddenFromRoot(part);
     List<PolicySource> readable = new ArrayList<>(state.policies());
     readable.retainAll(ConfiguredPolicies.of(part));
     return state.with(part, List.of()).with(state.links(), readable).withoutDetails();
+  }
+
+  /** Removes the root attributes that describe hidden elements. ACLs cannot select attributes. */
+  private static void removeHiddenFromRoot(Element part) {
+    part.set("update-reason", null);
+    List<Element> resources =
+        part.child("configuration").child("resources").descendants("primitive");
+    for (String attribute : List.of(Holder.REPORTED, Holder.COMMITTED)) {
+      Set<Holder> holders = Holder.read(part, attribute);
+      holders.removeIf(
+          holder ->
+              holder.resource() != null
+                  && resources.stream().noneMatch(each -> holder.mayHold(each.get("id", ""))));
+      Holder.write(part, attribute, holders);
+    }
   }
 }

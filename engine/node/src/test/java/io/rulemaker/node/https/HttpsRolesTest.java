@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.request.AccessGate;
@@ -256,13 +257,21 @@ class HttpsRolesTest extends HttpsTest {
     new PolicyRecord(
             List.of(), PolicyRecord.NONE.report(), "hunter2 is not a number", new TreeMap<>())
         .writeTo(cluster.cib);
+    Holder.write(
+        cluster.cib,
+        Holder.REPORTED,
+        List.of(Holder.connected("n1", "payroll"), Holder.connected("n1", "db")));
+    cluster.cib.set("update-reason", "Stopped payroll");
 
+    assertTrue(get("/metrics").body().contains("rulemaker_possible_holder{"));
     for (String body :
         List.of(get("/metrics").body(), get("/api/v1/status").body(), firstStateEvent().get(1))) {
       assertTrue(body.contains("apache"), body);
       assertFalse(body.contains("payroll") || body.contains("hunter2"), body);
     }
     assertEquals(404, get("/api/v1/resources/payroll/explanation").statusCode());
+    String state = post("/ask", operator, "{\"schema\":1,\"body\":{\"is\":\"Query\"}}").body();
+    assertTrue(state.contains("apache") && !state.contains("Stopped payroll"), state);
   }
 
   /** Returns the name and the data of the first event that follows the viewer's identity. */
