@@ -71,6 +71,23 @@ class IntegrationChangesTest {
   }
 
   @Test
+  void operatorCannotStoreIntegrationInSecondSection() {
+    configure(Map.of("url", OLD));
+
+    Reply reply =
+        change(
+            "operator",
+            configuration ->
+                configuration
+                    .add(new Element(Integration.SECTION))
+                    .add("integration", "spy")
+                    .set("kind", "webhook")
+                    .addPair("spy-url", "url", NEW));
+
+    assertTrue(reply.isRefused(Reply.Kind.DENIED), reply::toString);
+  }
+
+  @Test
   void changingAddressDiscardsCredentials() {
     configure(Map.of("url", OLD, "user", "ann", "password", "hunter2", "token", "{secret:pager}"));
 

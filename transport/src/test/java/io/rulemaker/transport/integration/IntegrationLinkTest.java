@@ -99,6 +99,28 @@ class IntegrationLinkTest {
   }
 
   @Test
+  void doesNotFollowRedirectOfWebhook() throws Exception {
+    HttpServer other = webServer(204);
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().add("Location", url(other));
+          exchange.sendResponseHeaders(307, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      Map<String, String> parameters = Map.of("url", url(server), "token", "t0p");
+      assertThrows(IOException.class, () -> send(Kind.WEBHOOK, parameters), received::toString);
+    } finally {
+      server.stop(0);
+      other.stop(0);
+    }
+    assertEquals(List.of(), List.copyOf(received));
+  }
+
+  @Test
   void reportsWebhookErrorWithoutLeakingSecrets() throws Exception {
     HttpServer server = webServer(500);
     try {

@@ -50,8 +50,11 @@ final class AclEscalationCheck {
       return "/cib/configuration/acls";
     }
     // The cluster keeps its integrations if a configuration omits the section.
-    if (!sections(after, Integration.SECTION).isEmpty()
-        && !same(integrations(before), integrations(after))) {
+    int count = sections(after, Integration.SECTION).size();
+    if ((count > 0 && !same(integrations(before), integrations(after)))
+        || (count > 1
+            && !same(
+                sections(before, Integration.SECTION), sections(after, Integration.SECTION)))) {
       return "/cib/configuration/" + Integration.SECTION;
     }
     List<String> commands = commands(after);
