@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.cib.integration.ConsoleSettings.Account;
+import io.rulemaker.controller.acl.AccessControl;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -55,7 +56,13 @@ public record User(String name, UserRole role, String hash) {
     return account == null || !account.tokenHash().matches(SCHEME + "[0-9a-f]{64}")
         ? Optional.empty()
         : UserRole.of(account.role())
-            .map(role -> new User(name, role, account.tokenHash().substring(SCHEME.length())));
+            .map(role -> new User(name, role, account.tokenHash().substring(SCHEME.length())))
+            .filter(user -> !user.evadesAcls());
+  }
+
+  /** Returns whether this is a viewer or sender whose name would exempt it from ACLs. */
+  public boolean evadesAcls() {
+    return role != UserRole.OPERATOR && AccessControl.isExempt(name);
   }
 
   private static byte[] digest(String token) {

@@ -7,6 +7,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.fixtures.GoldenFile;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a stored account keeps accepting its token. */
@@ -19,5 +20,13 @@ class UserTest {
     User alice = User.of("alice", stored).orElseThrow();
     assertTrue(alice.hasToken("golden-token"));
     assertEquals(stored, alice.account());
+  }
+
+  @Test
+  void viewerCannotHaveANameThatIsExemptFromAcls() {
+    for (String name : List.of("root", "hacluster")) {
+      assertTrue(User.of(name, User.make(name, UserRole.VIEWER, "token").account()).isEmpty());
+      assertTrue(User.of(name, User.make(name, UserRole.OPERATOR, "token").account()).isPresent());
+    }
   }
 }
