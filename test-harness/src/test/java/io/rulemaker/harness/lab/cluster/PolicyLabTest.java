@@ -34,6 +34,13 @@ class PolicyLabTest {
       then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
       """;
 
+  /** An override conflicts with another file that overrides the same rule. */
+  private static final String OVERRIDE =
+      """
+      package io.rulemaker.policies.place;
+      rule "a resource active in one place prefers to stay there" enabled false when then end
+      """;
+
   private static LiveCluster cluster;
   @TempDir Path directory;
 
@@ -105,11 +112,13 @@ class PolicyLabTest {
    */
   private void assertRejectingMemberIsReported(String rejecting, String one, String two)
       throws LabException, IOException {
+    Path override = Files.writeString(directory.resolve("override.drl"), OVERRIDE);
+    cluster.command(one, "policy", "load", override.toString());
     String config =
         "mkdir /etc/rulemaker/own; echo 'policies: [/etc/rulemaker/own]' >>"
             + " /etc/rulemaker/node.yaml";
     cluster.lab().script(rejecting, config);
-    cluster.lab().write(rejecting, "/etc/rulemaker/own/own.drl", "644", BAN_POLICY.formatted(one));
+    cluster.lab().write(rejecting, "/etc/rulemaker/own/own.drl", "644", OVERRIDE);
     cluster.lab().run(rejecting, "lab-service", "start");
     for (String host : List.of(one, rejecting)) {
       cluster.await(
