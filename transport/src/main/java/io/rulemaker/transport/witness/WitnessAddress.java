@@ -87,8 +87,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   /** Describes why a witness is unreachable and how to fix it. */
   public static String obstacle(IOException e) {
     if (e instanceof ConnectException) {
-      return "connection refused: the witness is not listening; start it with 'rulemaker"
-          + " witness run'";
+      return "connection refused: the witness is not listening; start it with 'systemctl start rulemaker-witness'";
     }
     if (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException) {
       return "no response: check that the host is up and that its firewall allows the port";

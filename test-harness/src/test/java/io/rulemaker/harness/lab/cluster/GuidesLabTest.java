@@ -98,6 +98,11 @@ class GuidesLabTest {
       if (commands.stream().anyMatch(command -> command.text().contains(ADDRESS))) {
         assertFailsOver(watch);
       }
+      for (HostCommand enroll : startingWith("rulemaker witness enroll", commands)) {
+        String stop =
+            "systemctl stop rulemaker-witness; systemctl show -P Result rulemaker-witness";
+        assertEquals("success", lab.script(enroll.host(), stop).strip());
+      }
     }
   }
 
