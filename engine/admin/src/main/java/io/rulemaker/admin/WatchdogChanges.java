@@ -12,6 +12,7 @@ import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
@@ -103,6 +104,7 @@ public final class WatchdogChanges {
             edit.property(PROPERTY, "0").property(DEVICE_PROPERTY, "0");
             return "Disabled watchdog fencing";
           });
+      warnIfDevicesAreUnverified(context);
       if (!context.options().dryRun()
           && !ConvergenceWaiter.poll(TIMEOUT_SECONDS, () -> armed(context).isEmpty())) {
         throw TIMEOUT.exception(
@@ -110,6 +112,17 @@ public final class WatchdogChanges {
             armed(context));
       }
     };
+  }
+
+  private static void warnIfDevicesAreUnverified(ChangeContext context) {
+    Reply.State state = context.state();
+    Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, Cibs.observe(state.cib()));
+    verifiedAt.values().removeIf(seconds -> seconds > 0);
+    if (!verifiedAt.isEmpty()) {
+      context.warn(
+          "warning: failover now depends on fence devices that are not verified for %s; run 'rulemaker fence check'"
+              .formatted(String.join(", ", verifiedAt.keySet())));
+    }
   }
 
   private static List<String> armed(ChangeContext context) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -112,6 +113,26 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(
         ok("explain", "--live", "vip").contains("waits for the fencing of n1, but no fence"),
         output);
+  }
+
+  @Test
+  void partitionWithoutQuorumDoesNotSuggestFencingTheOthers() {
+    lostWithDeviceFor("n1 n2 n3");
+    cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "failed", "", 0));
+    cluster.quorate = false;
+    assertFalse(ok("status").contains("fence node n1"), output);
+  }
+
+  @Test
+  void clusterWithOnlyWatchdogsHasNoDeviceToVerifyOrRepair() {
+    lostWithDeviceFor("n1 n2 n3");
+    ok("property", "set", "--force", "have-watchdog=true", "stonith-watchdog-timeout=-1");
+    cluster.cib.child("configuration").child("resources").children("primitive").stream()
+        .filter(resource -> resource.id().equals("power"))
+        .forEach(Element::detach);
+    cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "failed", "", 0));
+    assertTrue(ok("status").contains("Fix the cause (see 'rulemaker fence history')"), output);
+    assertFalse(output.contains("Fencing last verified"), output);
   }
 
   @Test

@@ -38,11 +38,11 @@ public final class FenceVerificationHistory {
    * Returns when the fencing of each node was last verified, in epoch seconds; 0 if it is
    * unverified. A verification becomes invalid if the devices change, or if a later check or
    * fencing operation fails. Guest nodes are omitted. The map is empty if fencing is disabled or
-   * unavailable.
+   * has no device, because the leader verifies watchdogs continuously.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
     Map<String, Long> verifiedAt = new TreeMap<>();
-    if (cluster.options().fencingEnabled && cluster.fencingAvailable()) {
+    if (cluster.options().fencingEnabled && hasDevice(cluster)) {
       String digest = FencingDigest.of(state.cib());
       FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
       for (Node node : cluster.nodes) {
@@ -56,6 +56,12 @@ public final class FenceVerificationHistory {
     // Earlier verifications do not count while an SBD problem prevents fencing the node.
     SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> verifiedAt.replace(node, 0L));
     return verifiedAt;
+  }
+
+  static boolean hasDevice(Cluster cluster) {
+    return cluster.resources.stream()
+        .flatMap(top -> top.primitives().stream())
+        .anyMatch(each -> each.config.fenceDevice() && !each.seen.removed());
   }
 
   private static Evidence lastEvidence(Reply.State state, String node, String digest) {

@@ -21,6 +21,7 @@ import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
@@ -153,26 +154,30 @@ public record StatusText(
    * is configured.
    */
   private String powerCheckHint() {
-    boolean device =
-        cluster.resources.stream()
-            .flatMap(top -> top.primitives().stream())
-            .anyMatch(each -> each.config.fenceDevice());
-    return device ? " ('rulemaker fence check' shows their power state)" : "";
+    return FenceVerificationHistory.hasDevice(cluster)
+        ? " ('rulemaker fence check' shows their power state)"
+        : "";
   }
 
   /** Returns a hint for each lost node whose last fencing attempt failed. */
   private List<String> failedFencingHints() {
+    if (!state.quorate() && cluster.noQuorumPolicy() != QuorumPolicy.IGNORE) {
+      return List.of(); // The lost nodes may be the healthy majority.
+    }
+    String repair =
+        FenceVerificationHistory.hasDevice(cluster)
+            ? "Repair the fence device (test it with 'rulemaker fence check')"
+            : "Fix the cause (see 'rulemaker fence history')";
     Map<String, String> outcomes = new HashMap<>();
     state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
     List<String> hints = new ArrayList<>();
     for (Node node : cluster.nodes) {
       if (node.unclean() && !node.online() && "failed".equals(outcomes.get(node.name))) {
         hints.add(
-            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. Repair"
-                    + " the fence device (test it with 'rulemaker fence check') and run 'rulemaker"
-                    + " fence node %1$s'. If you have verified that the host is powered off, run"
-                    + " 'rulemaker fence confirm %1$s --force' instead.")
-                .formatted(node.name));
+            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. %2$s"
+                    + " and run 'rulemaker fence node %1$s'. If you have verified that the host is"
+                    + " powered off, run 'rulemaker fence confirm %1$s --force' instead.")
+                .formatted(node.name, repair));
       }
     }
     return hints;
