@@ -22,6 +22,8 @@ import java.util.List;
  * @param what the description of the change
  */
 public record OperatorChange(String before, String after, String what) {
+  /** Ends the descriptions of the two changes of a restart, which cancel each other out. */
+  public static final String RESTART_STEP = " (part of a restart)";
 
   /** Finds the latest operator change. Fails if a gap in the member's history could hide it. */
   static OperatorChange last(LiveConnection connection) {
@@ -38,7 +40,8 @@ public record OperatorChange(String before, String after, String what) {
       if (change != null) {
         return new OperatorChange(stored.version(), change.version(), change.what());
       }
-      change = Caller.isAutomatic(stored.origin()) ? null : stored;
+      boolean skipped = Caller.isAutomatic(stored.origin()) || stored.what().endsWith(RESTART_STEP);
+      change = skipped ? null : stored;
       expected = new CibVersion(expected.adminEpoch(), expected.epoch() - 1, 0);
     }
     throw NOT_FOUND.exception(

@@ -134,7 +134,7 @@ public final class ResourceChanges {
               before.entrySet().removeAll(targetRoles(edit).entrySet());
               replaced.clear();
               replaced.putAll(before);
-              return "Requested stop of " + owner;
+              return "Requested stop of " + owner + OperatorChange.RESTART_STEP;
             });
       } finally {
         // Restore the target roles even after a timeout, or the resource would stay stopped.
@@ -144,7 +144,7 @@ public final class ResourceChanges {
                 for (Map.Entry<String, String> role : replaced.entrySet()) {
                   edit.meta(role.getKey(), TARGET_ROLE, role.getValue());
                 }
-                return "Requested start of " + id;
+                return "Requested start of " + id + OperatorChange.RESTART_STEP;
               });
         }
       }
@@ -282,8 +282,7 @@ public final class ResourceChanges {
   }
 
   private static Set<String> activeNodes(Reply.State state, String id) {
-    Resource resource = ActiveNodes.find(Cibs.observe(state.cib()), id);
-    return resource == null ? Set.of() : ActiveNodes.of(resource).keySet();
+    return ActiveNodes.of(ActiveNodes.require(Cibs.observe(state.cib()), id)).keySet();
   }
 
   private static String currentNode(Cluster cluster, String id, boolean promoted) {

@@ -189,7 +189,11 @@ class AdminTest {
     cluster.carriesOut = true;
     ChangeResult result =
         operator.apply(ResourceChanges.restart("vip", null), ChangeOptions.DEFAULT);
-    assertEquals(List.of("Requested stop of vip", "Requested start of vip"), result.messages());
+    assertEquals(
+        List.of(
+            "Requested stop of vip (part of a restart)",
+            "Requested start of vip (part of a restart)"),
+        result.messages());
     assertEquals("0.5", result.undo().version());
   }
 
@@ -310,6 +314,21 @@ class AdminTest {
     assertEquals(
         AdminException.Kind.INVALID_CONFIGURATION,
         failure(() -> operator.apply(delete, ChangeOptions.DEFAULT)));
+  }
+
+  @Test
+  void disablingWatchdogsWarnsAboutUnverifiedFenceDevices() {
+    for (String statement :
+        List.of(
+            "primitive power stonith:fence_dummy",
+            "property stonith-enabled=true stonith-watchdog-timeout=-1")) {
+      operator.apply(
+          ConfigurationChanges.define(List.of(statement.split(" "))), ChangeOptions.DEFAULT);
+    }
+    ChangeResult result =
+        operator.apply(WatchdogChanges.disable(), ChangeOptions.DEFAULT.withDryRun(true));
+
+    assertTrue(result.warnings().toString().contains("not verified for n1, n2"), result::toString);
   }
 
   @Test

@@ -227,10 +227,10 @@ class ResourceCommandsTest extends LiveConnectionTest {
     assertEquals(2, cluster.receivedCommands.size());
     Command.ChangeConfiguration stop =
         (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
-    assertEquals("Requested stop of vip", stop.what());
+    assertEquals("Requested stop of vip (part of a restart)", stop.what());
     assertEquals("target-role=Started\n", ok("resource", "meta", "web"));
     assertEquals("", ok("resource", "meta", "vip"));
-    assertTrue(refused(105, "resource", "restart", "nothing").contains("'nothing'"));
+    assertTrue(refused(105, "resource", "restart", "nothing").contains("'nothing' not found"));
   }
 
   @Test

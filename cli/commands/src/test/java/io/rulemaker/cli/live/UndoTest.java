@@ -62,6 +62,16 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
+  void undoAfterRestartRevertsTheChangeBeforeIt() {
+    cluster.carriesOut = true;
+    ok("property", "set", "batch-limit=1");
+    ok("resource", "restart", "web");
+    ok("configure", "undo");
+    assertFalse(section("resources").contains("Stopped"));
+    assertFalse(Cibs.properties(cluster.cib).containsKey("batch-limit"));
+  }
+
+  @Test
   void refusesUndoIfClusterChangedSameValueLater() throws EditException {
     ok("property", "set", "batch-limit=1");
     changeAs("rulemaker", "property batch-limit=2");

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.OperatorChange;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.CibSchema;
@@ -178,6 +179,15 @@ final class Request {
    * that it never acts on an intermediate state.
    */
   void edit(List<Consumer<Element>> steps) {
+    edit(steps, "");
+  }
+
+  /** Applies one of the two edits of a restart, which {@code configure undo} skips. */
+  void editForRestart(Consumer<Element> step) {
+    edit(List.of(step), OperatorChange.RESTART_STEP);
+  }
+
+  private void edit(List<Consumer<Element>> steps, String descriptionSuffix) {
     Optional<CibFile> file = call.file();
     if (file.isPresent()) {
       steps.forEach(step -> editFile(file.get(), step));
@@ -191,7 +201,8 @@ final class Request {
             throw failure(ExitStatus.CONFIG);
           }
           return "crm_resource changed "
-              + Objects.requireNonNullElse(options.resource, "constraints");
+              + Objects.requireNonNullElse(options.resource, "constraints")
+              + descriptionSuffix;
         };
     call.admin()
         .apply(context -> context.editAsStep(change), ChangeOptions.DEFAULT, call.warningPrinter());

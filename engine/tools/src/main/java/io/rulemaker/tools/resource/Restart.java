@@ -94,13 +94,13 @@ record Restart(Request request) {
       throw ExitStatus.EXISTS.exception(
           "Cannot restart %s on %s while '%s' exists", resource.id, node.name, id);
     }
-    request.edit(
+    request.editForRestart(
         configuration ->
             new PlacementEdit(configuration).writeBan(resource.id, MoveTarget.on(node.name)));
     try {
       awaitActive(resource, node, false);
     } finally {
-      request.edit(
+      request.editForRestart(
           configuration ->
               new PlacementEdit(configuration).deleteWhere(each -> each.id().equals(id)));
     }
