@@ -49,7 +49,9 @@ public final class PolicyChanges {
   static void check(ChangeContext context, Element cib, List<PolicySource> policies) {
     requireValidNames(policies);
     if (!policies.isEmpty()) {
-      context.analyze(new Warnings(cib, policies)).forEach(context::warn);
+      context
+          .analyze(new Warnings(cib, policies))
+          .forEach(text -> context.warn("warning: " + text));
     }
   }
 

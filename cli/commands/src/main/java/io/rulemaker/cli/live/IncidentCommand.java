@@ -61,6 +61,11 @@ public final class IncidentCommand extends ClusterQueryCommand {
       throw NOT_FOUND.exception(noIncidents(reply));
     }
     Incident incident = incidents.get(0);
+    if (!incident.unknown().isEmpty()) {
+      session.output.console.error(
+          "This is the view of one member. If it was isolated, run 'rulemaker incident show' on"
+              + " another member for what happened meanwhile.");
+    }
     session.output.show(incident, () -> print(session, incident), () -> xml(incident));
   }
 

@@ -54,8 +54,8 @@ public final class AgentOutputCommand implements Callable<Integer> {
     Path logFile = AgentLog.file(directory, resource);
     if (!Files.exists(logFile)) {
       throw NOT_FOUND.exception(
-          "This host has no saved output for '%s', only for %s. Run the command on the node where"
-              + " the resource ran.",
+          "This host has no saved output for '%s', only for %s. Specify a primitive, not its group"
+              + " or clone, and run the command on the node where it ran.",
           resource, AgentLog.resources(directory));
     }
     try {

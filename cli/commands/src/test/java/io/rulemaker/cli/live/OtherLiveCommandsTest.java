@@ -341,6 +341,7 @@ Fencing History:
         """,
         ok("incident", "show"));
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
+    assertTrue(errors.contains("If it was isolated, run 'rulemaker incident show' on"), errors);
     ok("incident", "list", "--json");
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
     assertTrue(
