@@ -37,6 +37,16 @@ class CrmshInputTest {
   }
 
   @Test
+  void dryRunAssumesThatNodesAreOnline() throws IOException {
+    assertEquals(0, runOnFile("node", "standby", "n1", "--dry-run"), () -> output);
+    assertTrue(output.matches("(?s).*Start +a +\\( +n2 \\).*"), output);
+
+    Path saved = directory.resolve("saved.xml");
+    assertEquals(0, runOnFile("configure", "save", "xml", saved.toString()), () -> output);
+    assertFalse(Files.readString(saved).contains("node_state"));
+  }
+
+  @Test
   void reportsCrmshErrorsWithLineNumber() throws IOException {
     assertEquals(65, run("primitive a Dummy\nprimitive a lsb:a\n", "verify"));
     assertMentions("cluster.txt: line 2: 'a' is already defined on line 1");
@@ -93,6 +103,17 @@ class CrmshInputTest {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(
         1, List.of("-x", Files.writeString(directory.resolve("cluster.txt"), cluster).toString()));
+    return execute(all);
+  }
+
+  private int runOnFile(String... arguments) throws IOException {
+    Path file = Files.writeString(directory.resolve("a.crm"), TWO_NODES + "primitive a Dummy\n");
+    List<String> all = new ArrayList<>(List.of("-f", file.toString()));
+    all.addAll(List.of(arguments));
+    return execute(all);
+  }
+
+  private int execute(List<String> all) {
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
     int code = Main.run(all.toArray(String[]::new), new Console(writer, writer));

@@ -94,7 +94,8 @@ public final class PolicyQueries {
   public PolicyComparison compare(List<PolicySource> candidates, Path savedInputs) {
     caller.requireOperator();
     try {
-      return analyzer.run(new Comparison(connection.state(), candidates, savedInputs));
+      Reply.State state = connection.forPrediction(connection.state());
+      return analyzer.run(new Comparison(state, candidates, savedInputs));
     } catch (PolicyFailure e) {
       throw INVALID_CONFIGURATION.exception(e);
     }

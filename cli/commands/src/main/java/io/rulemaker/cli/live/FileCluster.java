@@ -6,9 +6,11 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.CibBackedCluster;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +30,14 @@ public final class FileCluster extends CibBackedCluster {
     } catch (CibException e) {
       throw INVALID_INPUT.exception(e);
     }
+  }
+
+  /** Assumes that the nodes of a file without status are online, as the analysis commands do. */
+  @Override
+  public Reply.State forPrediction(Reply.State reported) {
+    Element assumed = reported.cib().copy();
+    ClusterReader.assumeNodesUp(assumed);
+    return reported.with(assumed, reported.notes());
   }
 
   @Override

@@ -28,6 +28,11 @@ final class ReconnectingConnection implements LiveConnection {
   }
 
   @Override
+  public Reply.State forPrediction(Reply.State reported) {
+    return current().forPrediction(reported);
+  }
+
+  @Override
   public boolean isOnThisMachine() {
     return current().isOnThisMachine();
   }

@@ -48,6 +48,16 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
+  void tryAssumesThatNodesOfTextFileAreOnline() throws IOException {
+    String text = "node 1: n1\nnode 2: n2\nproperty stonith-enabled=false\nprimitive new Dummy\n";
+    Path crm = Files.writeString(directory.resolve("cluster.crm"), text);
+
+    ok("-f", crm.toString(), "policy", "try", file.toString());
+
+    assertTrue(output.contains("1 of 1 decision differs"), output);
+  }
+
+  @Test
   void loadedPolicyIsListedUntilRemoved() {
     assertEquals("No custom policies.\n", ok("policy", "list"));
     assertEquals("Loaded full.drl\n", ok("policy", "load", directory.toString()));

@@ -73,7 +73,7 @@ final class Preview implements LiveConnection {
       if (!(reply instanceof Reply.State known) || known.cib() == null) {
         return reply;
       }
-      state = known;
+      state = live.forPrediction(known);
     }
     return command instanceof Command.Query ? simulatedState() : add(command);
   }

@@ -39,6 +39,11 @@ public interface LiveConnection extends AutoCloseable {
     return state;
   }
 
+  /** Returns the state from which to predict decisions, given the state that was reported. */
+  default Reply.State forPrediction(Reply.State reported) {
+    return reported;
+  }
+
   /** Returns whether the member runs on this machine, so that its agents can be inspected. */
   default boolean isOnThisMachine() {
     return false;

@@ -71,8 +71,8 @@ public final class ClusterReader {
           isText(plain)
               ? parseText(text(plain, name), name, providers)
               : CibReader.read(plain, name);
-      if (defaultStatus == Status.NODES_UP && neverRan(cib)) {
-        markNodesOnline(cib);
+      if (defaultStatus == Status.NODES_UP) {
+        assumeNodesUp(cib);
       }
       return cib;
     } catch (IOException e) {
@@ -84,6 +84,13 @@ public final class ClusterReader {
   public static Element parse(String text, String name, Status defaultStatus) throws CibException {
     return read(
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, defaultStatus);
+  }
+
+  /** Adds the status {@link Status#NODES_UP} to a CIB, unless a cluster has ever run with it. */
+  public static void assumeNodesUp(Element cib) {
+    if (neverRan(cib)) {
+      markNodesOnline(cib);
+    }
   }
 
   /** Returns whether a file contains a text configuration rather than XML. */
