@@ -202,5 +202,6 @@ class BrokerOutageTest {
     List<String> notes = start(cib(property, value), "a", "b", "c").machine("b").state().notes();
 
     assertEquals(warns, notes.toString().contains("A Kafka outage can reset"), notes::toString);
+    assertEquals(warns, notes.toString().contains("cluster watchdog disable"), notes::toString);
   }
 }

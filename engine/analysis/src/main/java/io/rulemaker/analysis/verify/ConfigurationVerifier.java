@@ -27,8 +27,8 @@ public final class ConfigurationVerifier {
           "<crm_config>",
           "watchdog fencing is unsafe on virtual machines: softdog and emulated watchdogs stop while"
               + " the machine is paused, so its resources can be active twice when it resumes",
-          "on virtual machines, use a fence device for the hypervisor and set"
-              + " stonith-watchdog-timeout=0");
+          "on virtual machines, use a fence device for the hypervisor and run"
+              + " 'rulemaker cluster watchdog disable'");
 
   private static final String NO_STICKINESS =
       "Note: resource-stickiness is not set, so healthy resources can move, with downtime, whenever"

@@ -35,6 +35,13 @@ class TimeoutVerificationTest {
   }
 
   @Test
+  void advisesCommandThatAlsoDisarmsWatchdogs() {
+    String problems = ConfigurationVerifier.review(cib("stonith-watchdog-timeout=10s")).toString();
+
+    assertTrue(problems.contains("'rulemaker cluster watchdog disable'"), problems);
+  }
+
+  @Test
   void acceptsValidSettings() {
     Element cib = cib("loss-detection=30s stonith-watchdog-timeout=0 no-quorum-policy=ignore");
 

@@ -24,7 +24,8 @@ import java.util.List;
 final class ClientHandler {
   private static final String SELF_FENCING_MESSAGE =
       "A Kafka outage can reset healthy nodes, because they fence themselves without quorum. To"
-          + " prevent that, use fence devices, stonith-watchdog-timeout=0 and no-quorum-policy=freeze";
+          + " prevent that, use fence devices, run 'rulemaker cluster watchdog disable' and set"
+          + " no-quorum-policy=freeze";
   private static final String ISOLATED_MESSAGE =
       "this node is isolated: it cannot reach the message brokers";
 
