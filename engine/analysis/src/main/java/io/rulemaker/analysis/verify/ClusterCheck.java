@@ -75,7 +75,8 @@ record ClusterCheck(Cluster cluster) {
     if (!options.startupProbes) {
       cluster.warn(
           section,
-          "probes are disabled: a resource can be started twice after a leader change (split brain)",
+          "probes are disabled: a resource that was started outside the cluster can be started"
+              + " twice (split brain)",
           "remove enable-startup-probes, and set resource-discovery=never only on bans");
     }
     if (options.nodePendingTimeoutMs > 0) {

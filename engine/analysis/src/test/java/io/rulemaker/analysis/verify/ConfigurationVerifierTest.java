@@ -193,7 +193,7 @@ class ConfigurationVerifierTest {
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "enable-startup-probes, false, can be started twice",
+        "enable-startup-probes, false, started outside the cluster can be started twice",
         "cluster-recheck-interval, 1d, cluster-recheck-interval '1d' is invalid",
         "shutdown-escalation, long, shutdown-escalation 'long' is invalid"
       })
