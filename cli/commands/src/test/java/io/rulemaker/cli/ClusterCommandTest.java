@@ -106,6 +106,15 @@ class ClusterCommandTest {
   }
 
   @Test
+  void initPrintsNextStepsInOrder() {
+    String data = "--data=" + directory.resolve("other");
+    run("w1", "init", "shop", "a=10.0.0.1", "b=10.0.0.2", "--node=a", "--witness=10.0.0.3", data);
+
+    String steps = "(?s).*witness enroll.*node run.*cluster invite.*cluster watchdog enable.*";
+    assertTrue(out.toString().matches(steps), out::toString);
+  }
+
+  @Test
   void initRequiresAddressForUnresolvableName() {
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=10.0.0.2"));
     assertTrue(err.toString().contains("specify its address as none.invalid=IP"), err.toString());
@@ -170,6 +179,17 @@ class ClusterCommandTest {
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(second.key())));
     assertNotEquals(key("s1").encoded(), key("s2").encoded());
+  }
+
+  @Test
+  void joinWarnsAboutHttpsAddressOfInvitingHost() throws IOException {
+    Files.writeString(
+        config("s1"), Files.readString(config("s1")) + "http:\n  listen: 203.0.113.1:7801\n");
+
+    assertEquals(ExitCodes.OK, join("s1", "s2", "s2"), err::toString);
+
+    String warning = "'203.0.113.1' is not an address of this host: correct http.listen in ";
+    assertTrue(err.toString().contains(warning + config("s2")), err::toString);
   }
 
   private PublicNodeKey key(String host) throws IOException {

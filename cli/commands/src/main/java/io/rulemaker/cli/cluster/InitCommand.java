@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,22 +80,37 @@ public final class InitCommand implements Callable<Integer> {
             sorted.put(member, String.join(",", AddressArgumentParser.read(member, typed, port))));
     String self = ClusterCommand.member(node, sorted.keySet());
     write(self, sorted);
-    List<String> advice = advice(sorted.size());
     output.progress("This host is " + self + ", the first member of cluster " + name + ".");
-    advice.forEach(output::progress);
     String start = cluster.startCommand();
-    String invite = ClusterCommand.launcher() + " cluster invite" + cluster.option();
+    List<String> enrollment = enrollment();
+    List<String> fencing = fencingAdvice(sorted.size());
+    List<String> advice = Stream.concat(enrollment.stream(), fencing.stream()).toList();
     output.show(
         Map.of("cluster", name, "node", self, "advice", advice, "startCommand", start),
-        List.of("Start it:              " + start, "Let other hosts join:  " + invite));
+        Stream.of(enrollment, startSteps(start, sorted.size()), fencing)
+            .flatMap(List::stream)
+            .toList());
     return ExitCodes.OK;
   }
 
-  /** Returns the steps that the operator must still take to make fencing work. */
-  private List<String> advice(int memberCount) throws CommandFailure {
+  private List<String> enrollment() throws CommandFailure {
+    return witness == null
+        ? List.of()
+        : List.of(
+            "On the witness:  rulemaker witness enroll " + new HostKeys(cluster.config()).own());
+  }
+
+  private List<String> startSteps(String start, int memberCount) {
+    String invite = ClusterCommand.launcher() + " cluster invite" + cluster.option();
+    return memberCount > 1 && start.equals(HostProgram.START)
+        ? List.of("Start this host and let the others join:  " + invite + " --now")
+        : List.of("Start it:              " + start, "Let other hosts join:  " + invite);
+  }
+
+  /** Returns the steps that make fencing work, once the members are running. */
+  private List<String> fencingAdvice(int memberCount) {
     if (witness != null) {
       return List.of(
-          "On the witness:  rulemaker witness enroll " + new HostKeys(cluster.config()).own(),
           "Once both members are online, configure fence devices or run '%s cluster watchdog enable'"
               .formatted(ClusterCommand.launcher()));
     } else if (memberCount == 2) {

@@ -180,7 +180,8 @@ public final class JoinCommand implements Callable<Integer> {
 
   private void finish(String role) throws CommandFailure {
     NodeConfig config = cluster.config();
-    warnIfAddressesNotLocal(config);
+    warnIfNotLocal(config.addresses(), "correct node.yaml on all members");
+    warnIfNotLocal(config.http().listen(), "correct http.listen in " + cluster.file());
     String title = (config.role().isExecutor() ? "executor " : "") + config.node();
     output.progress("This host is " + title + " of cluster " + config.cluster() + ".");
     String start = cluster.startCommand();
@@ -204,16 +205,15 @@ public final class JoinCommand implements Callable<Integer> {
 
   /**
    * Warns about configured addresses that do not belong to this host, because they would prevent
-   * the service from starting.
+   * the service or its HTTPS server from starting.
    */
-  private void warnIfAddressesNotLocal(NodeConfig config) {
-    for (String address : config.addresses()) {
+  private void warnIfNotLocal(List<String> addresses, String remedy) {
+    for (String address : addresses) {
       String name = address.substring(0, address.lastIndexOf(':'));
       try {
         InetAddress resolved = InetAddress.getByName(name);
         if (!resolved.isAnyLocalAddress() && NetworkInterface.getByInetAddress(resolved) == null) {
-          output.console.error(
-              "'" + name + "' is not an address of this host: correct node.yaml on all members.");
+          output.console.error("'" + name + "' is not an address of this host: " + remedy + ".");
         }
       } catch (UnknownHostException e) {
         output.console.error("Cannot resolve '" + name + "': add it to /etc/hosts.");
