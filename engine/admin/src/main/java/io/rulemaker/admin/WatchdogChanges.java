@@ -19,6 +19,7 @@ import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.PrivateAttributes;
 import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.WatchdogStatus;
@@ -63,6 +64,7 @@ public final class WatchdogChanges {
       Reply.State state = context.state();
       Map<String, WatchdogStatus> members = statuses(context);
       requireCompliance(state, members, timeoutMs);
+      warnIfWitnessIsDisconnected(context, state);
       ClusterProperties before = properties(state);
       // Keep a minimum wait that the operator has configured.
       String wait = new WatchdogOptions(before::value).isEnabled() ? before.value(PROPERTY) : "-1";
@@ -150,6 +152,16 @@ public final class WatchdogChanges {
     if (!problems.isEmpty()) {
       throw CONDITION_NOT_MET.exception(
           "Cannot enable watchdog fencing, nothing was changed: %s.", String.join(". ", problems));
+    }
+  }
+
+  private static void warnIfWitnessIsDisconnected(ChangeContext context, Reply.State state) {
+    for (PeerLink link : state.links()) {
+      if (link.node().equals(PeerLink.WITNESS) && link.awaited()) {
+        context.warn(
+            "warning: watchdog fencing may need the vote of the witness (%s), which is not connected: %s"
+                .formatted(link.address(), link.obstacle()));
+      }
     }
   }
 

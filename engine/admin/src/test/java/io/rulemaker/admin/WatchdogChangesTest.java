@@ -15,6 +15,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.HashMap;
@@ -93,6 +94,15 @@ class WatchdogChangesTest {
         .set("type", "remote");
 
     assertRefused("x: a watchdog cannot fence an executor");
+  }
+
+  @Test
+  void dryRunWarnsAboutDisconnectedWitness() {
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "no response"));
+
+    String warnings = enable(ChangeOptions.DEFAULT.withDryRun(true)).warnings().toString();
+
+    assertTrue(warnings.contains("(w:7820), which is not connected: no response"), warnings);
   }
 
   @Test

@@ -45,7 +45,7 @@ Cluster Summary:
   * Current DC: n1 (term 65) - partition with quorum
   * Members connected to n1: n1 n2 n3
   * Transition: no pending actions
-  * Last change: 2026-11-21T12:00:00Z by test (version 0.5.3)
+  * Last change: 2026-11-21 12:00:00Z, configuration version 0.5.3 (test)
   * 3 nodes configured
   * 6 resource instances configured
 

@@ -59,8 +59,8 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(ok("status").contains(NOTHING_STARTS), output);
   }
 
-  @Test
-  void reportsHealthyOnlyIfNothingNeedsAttention() {
+  /** Sets up a cluster with one member and no resources. */
+  private void newCluster() {
     cluster.members = List.of("n1");
     cluster.cib =
         FakeCluster.read(
@@ -69,6 +69,31 @@ class StatusHintsTest extends LiveConnectionTest {
               <configuration><nodes><node id="1" uname="n1"/></nodes></configuration>
               <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status>
             </cib>""");
+  }
+
+  private void enableWatchdogFencing() {
+    ok("property", "set", "--force", "have-watchdog=true", "stonith-watchdog-timeout=-1");
+  }
+
+  @Test
+  void statusOfNewClusterAsksForFencing() {
+    newCluster();
+    assertTrue(ok("status").contains("Fencing is not configured"), output);
+    assertFalse(output.contains("Healthy"), output);
+  }
+
+  @Test
+  void doesNotReportHealthyWhileWitnessIsDisconnected() {
+    newCluster();
+    enableWatchdogFencing();
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "no response"));
+    assertFalse(ok("status").contains("Healthy"), output);
+  }
+
+  @Test
+  void reportsHealthyOnlyIfNothingNeedsAttention() {
+    newCluster();
+    enableWatchdogFencing();
     assertTrue(ok("status").contains("Healthy: no pending actions"), output);
     cluster.settled = false;
     assertTrue(ok("status").contains("Transition: in progress"), output);

@@ -19,12 +19,14 @@ import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -89,6 +91,7 @@ public record StatusText(
   /** Returns the problems that require operator action. */
   private List<String> hints() {
     List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
+    fencingSetupHint().ifPresent(hints::add);
     brokerHint().or(this::quorumHint).ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
     hints.addAll(failedFencingHints());
@@ -97,6 +100,17 @@ public record StatusText(
         .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
     UnconfirmedChange.of(state.cib()).map(StatusText::revertHint).ifPresent(hints::add);
     return hints;
+  }
+
+  /** Returns a hint for a new cluster. {@link OperatorHints} covers one that has resources. */
+  private Optional<String> fencingSetupHint() {
+    return cluster.options().fencingEnabled
+            && !cluster.fencingAvailable()
+            && cluster.resources.isEmpty()
+        ? Optional.of(
+            "Fencing is not configured, so no resources will start: "
+                + FenceDeviceCoverage.NO_DEVICE_REMEDY)
+        : Optional.empty();
   }
 
   private static String revertHint(UnconfirmedChange change) {
@@ -213,6 +227,7 @@ public record StatusText(
     boolean healthy =
         noProblems
             && state.settled()
+            && state.links().stream().noneMatch(PeerLink::awaited)
             && policies.undecided() == null
             && cluster.failedOperations.isEmpty()
             && simple(state, cluster).startsWith(HEALTHY_PREFIX);
@@ -304,9 +319,18 @@ public record StatusText(
   }
 
   private static String lastChange(Element cib) {
-    String when = cib.get("cib-last-written", "unknown");
+    String when = utc(cib.get(CibVersion.WRITTEN, "unknown"));
     String client = cib.get("update-client");
-    return when + (client == null ? "" : " by " + client) + " (version " + CibVersion.of(cib) + ")";
+    return "%s, configuration version %s%s"
+        .formatted(when, CibVersion.of(cib), client == null ? "" : " (" + client + ")");
+  }
+
+  private static String utc(String timestamp) {
+    try {
+      return Dates.formatUtc(Instant.parse(timestamp));
+    } catch (DateTimeParseException e) {
+      return timestamp; // Pacemaker writes another format.
+    }
   }
 
   /**
