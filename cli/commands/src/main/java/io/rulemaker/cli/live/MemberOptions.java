@@ -1,10 +1,13 @@
 package io.rulemaker.cli.live;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.SocketConnection;
+import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.https.RemoteMember;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +63,29 @@ public final class MemberOptions {
     }
     boolean noService =
         url() == null && socketPath().equals(LiveClient.SOCKET) && !Files.exists(LiveClient.SOCKET);
-    return noService && PacemakerCluster.isInstalled()
-        ? PacemakerCluster.read()
-        : connectToMember();
+    return noService ? connectWithoutService() : connectToMember();
+  }
+
+  /** Falls back to a running Pacemaker, or else reports how to get a node service. */
+  private LiveConnection connectWithoutService() {
+    try {
+      return PacemakerCluster.isInstalled() ? PacemakerCluster.read() : connectToMember();
+    } catch (AdminException e) {
+      throw e.kind() == UNREACHABLE ? UNREACHABLE.exception(e, noService(NodeConfig.FILE)) : e;
+    }
+  }
+
+  /** Returns the error for a host without a node service, with the step that it needs next. */
+  static String noService(Path nodeYaml) {
+    String remedy =
+        Files.notExists(nodeYaml)
+            ? "This host has no '%s': run the command on a cluster node (a witness is not one), or"
+                    .formatted(nodeYaml)
+                + " set up this host with 'rulemaker cluster init' or 'rulemaker cluster join'."
+            : "Check it with 'systemctl status rulemaker', and start it with 'systemctl enable"
+                + " --now rulemaker'.";
+    return "cannot connect to the node service at '%s': no such socket. %s"
+        .formatted(LiveClient.SOCKET, remedy);
   }
 
   /** Like {@link #connect}, but never substitutes a CIB file or a Pacemaker cluster. */

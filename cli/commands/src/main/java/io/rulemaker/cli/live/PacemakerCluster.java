@@ -44,8 +44,7 @@ public final class PacemakerCluster extends CibBackedCluster {
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.onExit().join().exitValue() != 0) {
         throw UNREACHABLE.exception(
-            "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status"
-                + " rulemaker pacemaker'.");
+            "Pacemaker is not running on this host. See 'systemctl status pacemaker'.");
       }
       return new PacemakerCluster(CibReader.parse(text, "the output of cibadmin --query"));
     } catch (IOException | CibException e) {

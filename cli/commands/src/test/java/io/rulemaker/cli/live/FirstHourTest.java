@@ -84,6 +84,17 @@ class FirstHourTest extends LiveConnectionTest {
   }
 
   @Test
+  void errorWithoutNodeServiceNamesNextStep() throws IOException {
+    Path config = directory.resolve("node.yaml");
+    String error = MemberOptions.noService(config);
+    assertTrue(error.startsWith("cannot connect to the node service"), error);
+    assertTrue(error.contains("'rulemaker cluster init'") && error.contains("witness"), error);
+
+    error = MemberOptions.noService(Files.createFile(config));
+    assertTrue(error.contains("'systemctl enable --now rulemaker'"), error);
+  }
+
+  @Test
   void statusShowsMembersThatAreNotConnected() {
     cluster.links.add(
         new PeerLink("web2", 0, "127.0.1.1:7800", false, 1_795_000_000_000L, "refused"));
