@@ -52,7 +52,7 @@ public final class FakeCluster implements LiveConnection {
   public Voting voting = Voting.NONE;
 
   /** The configuration versions, newest first. */
-  private final List<Reply.StoredVersion> past =
+  public final List<Reply.StoredVersion> past =
       new ArrayList<>(List.of(version("made", "test", cib)));
 
   /** The active policies. */

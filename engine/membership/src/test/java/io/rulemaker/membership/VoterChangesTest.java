@@ -88,6 +88,15 @@ class VoterChangesTest {
   }
 
   @Test
+  void describesSecondStepOfVoterChangeAsItsCompletion() {
+    ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
+    cluster.machine("c").powerOff();
+    cluster.run(WINDOW_MS + 2_000);
+    assertEquals(
+        "completed a voter change", cluster.machine("a").disk().cib().get("update-reason"));
+  }
+
+  @Test
   void keepsSingleQuoratePartitionWhenSomeMembersMissVoterChange() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
     cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));

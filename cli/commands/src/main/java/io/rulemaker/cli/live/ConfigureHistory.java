@@ -30,6 +30,9 @@ public final class ConfigureHistory extends ClusterChangeCommand {
   }
 
   private static String line(HistoryQueries.Revision revision) {
+    if (revision.written().equals("unknown")) { // Every change by a leader has a timestamp.
+      return revision.version() + "  initial configuration of this member";
+    }
     return "%s  %s  %s (%s)"
         .formatted(revision.version(), revision.written(), revision.what(), revision.origin());
   }

@@ -14,9 +14,11 @@ import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,14 @@ class UndoTest extends LiveConnectionTest {
     Element configuration = Cibs.configuration(cluster.cib);
     new CrmshLoader(configuration, true).load(statements);
     cluster.ask(new Command.ChangeConfiguration(null, configuration, "follow-up", origin));
+  }
+
+  @Test
+  void historyNamesInitialConfiguration() {
+    cluster.past.add(
+        new Reply.StoredVersion("0.0", "unknown", "unknown", "unknown", List.of(), null));
+
+    assertTrue(ok("configure", "history").endsWith("0.0  initial configuration of this member\n"));
   }
 
   @Test

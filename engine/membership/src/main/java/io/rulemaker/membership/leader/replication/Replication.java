@@ -179,8 +179,8 @@ public final class Replication {
 
   public void changeVoters(Voters voters) {
     invariants.checkVoterChange(voters);
-    ConfigurationChange change =
-        new ConfigurationChange(committed.configuration(), "the voters changed", null);
+    String what = voters.before() == null ? "completed a voter change" : "began a voter change";
+    ConfigurationChange change = new ConfigurationChange(committed.configuration(), what, null);
     change.voters = voters;
     add(change);
   }
