@@ -50,13 +50,14 @@ public record ResilienceSummary(
 
   /**
    * Returns a digest of the state whose change immediately invalidates a summary: the configuration
-   * version, membership, standby, fail counts and tickets.
+   * version, membership, fencing, standby, fail counts and tickets.
    */
   public static String basisOf(Element cib) {
     Set<String> facts = new TreeSet<>(Set.of(CibVersion.of(cib).configuration()));
     for (Element state : cib.childrenOf("status", "node_state")) {
       String node = state.get("uname") + " ";
-      facts.add(node + state.get("join"));
+      // The fencing of a lost node changes only its expected state.
+      facts.add(node + state.get("join") + " " + state.get("expected"));
       if ("down".equals(state.get("expected"))) {
         continue; // Its attributes affect no decision, so no analysis would follow a change.
       }

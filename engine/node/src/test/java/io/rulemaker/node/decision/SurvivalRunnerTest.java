@@ -133,6 +133,15 @@ class SurvivalRunnerTest {
   }
 
   @Test
+  void discardsTheVerdictWhenALostNodeHasBeenFenced() {
+    Element lost = StatusDocument.stateOf(cib, "n2").orElseThrow().set("expected", "member");
+    next = SurvivalVerdict.no("n2 is waiting to be fenced");
+    decide();
+    lost.set("expected", "down");
+    assertEquals(SurvivalVerdict.unknown("the latest change is still being analyzed"), verdict());
+  }
+
+  @Test
   void doesNoWorkOnTheMemberLoop() {
     decide();
     assertEquals(YES, verdict());
