@@ -178,6 +178,16 @@ public final class Explainer {
         && resource.seen.activeOn.contains(resource.placement.assigned())) {
       return role;
     }
+    if (role.isEmpty() && resource instanceof Group group && group.colocated()) {
+      Resource first = group.children().stream().findFirst().orElse(null);
+      Reason.Choice ofFirst = recording.last(first, Reason.Choice.class);
+      if (ofFirst != null) {
+        return "it follows its first member "
+            + first.id
+            + "; for that member, "
+            + describeChoice(first, ofFirst);
+      }
+    }
     return new ChoiceExplainer(recording).sentence(resource, choice)
         + describeMainContribution(resource, choice)
         + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "")
@@ -240,6 +250,7 @@ public final class Explainer {
             dependent ->
                 recording.of(dependent, Reason.Contribution.class).stream()
                     .filter(own -> own.node() == node && !own.set())
+                    .filter(own -> !ScoreSources.isOffset(own.source()))
                     .map(own -> contribution(dependent, own))
                     .filter(own -> own != null && own.score() > 0 == passedOn.score() > 0)
                     .max(Comparator.comparingInt(own -> Math.abs(own.score())))
@@ -372,11 +383,7 @@ public final class Explainer {
       return contribution(resource, c.node(), c.score(), c.set(), c.source());
     }
     if (change instanceof Reason.Colocated c && c.before() != c.after()) {
-      String preference = c.after() > c.before() ? " prefers this node" : " avoids this node";
-      String text =
-          c.fromDependent()
-              ? "dependent resource " + c.other() + preference
-              : "colocation with " + c.other();
+      String text = c.fromDependent() ? describeDependent(c) : "colocation with " + c.other();
       List<String> cited = c.by().rules().stream().map(Derivation::toString).toList();
       return new Contribution(c.score(), false, ScoreSources.name(c.by()), text, cited);
     }
@@ -399,6 +406,19 @@ public final class Explainer {
             "location constraint",
             new LocationRuleExplainer(cluster, resource, node).decidingConditions(source))
         : new Contribution(score, set, rule.file(), rule.rule(), rule.facts());
+  }
+
+  /** Describes the score that a dependent passed on, which is no preference if it has an offset. */
+  private String describeDependent(Reason.Colocated passedOn) {
+    String dependent = "dependent resource " + passedOn.other();
+    boolean hasOffset =
+        recording.of(passedOn.by().dependent(), Reason.Contribution.class).stream()
+            .anyMatch(own -> own.node() == passedOn.node() && ScoreSources.isOffset(own.source()));
+    if (hasOffset) {
+      return "score of " + dependent + ", including its offset";
+    }
+    return dependent
+        + (passedOn.after() > passedOn.before() ? " prefers this node" : " avoids this node");
   }
 
   private List<NodeExplanation> nodes(Resource resource) {

@@ -9,6 +9,9 @@ import java.util.List;
 /** Formats explanations as lines of text for operators. */
 public final class ExplanationText {
   private static final String INDENT = "  ";
+  private static final String OFFSET_NOTE =
+      "the scores below include an offset of +%s on every allowed node, so that policy penalties"
+          + " do not ban a node";
 
   private final List<String> lines = new ArrayList<>();
 
@@ -16,7 +19,7 @@ public final class ExplanationText {
 
   public static List<String> of(ResourceExplanation explanation) {
     ExplanationText text = new ExplanationText();
-    text.resource(explanation, "");
+    text.resource(explanation, "", 0);
     return text.lines;
   }
 
@@ -26,7 +29,7 @@ public final class ExplanationText {
     return text.lines;
   }
 
-  private void resource(ResourceExplanation e, String indent) {
+  private void resource(ResourceExplanation e, String indent, long parentOffset) {
     String agent = e.agent().isEmpty() ? "" : " (" + e.agent() + ")";
     String inner = indent + INDENT;
     if (e.prevented() && e.then().equals(e.now())) {
@@ -40,9 +43,20 @@ public final class ExplanationText {
     e.conditions().stream()
         .filter(condition -> !e.decision().contains(condition))
         .forEach(condition -> lines.add(inner + "Note: " + condition));
+    long offset = e.nodes().stream().mapToLong(ExplanationText::offset).max().orElse(0);
+    if (offset != 0 && offset != parentOffset) {
+      lines.add(inner + "Note: " + OFFSET_NOTE.formatted(offset));
+    }
     e.nodes().forEach(node -> node(node, inner));
     e.actions().forEach(action -> action(action, inner, false));
-    e.parts().forEach(part -> resource(part, inner));
+    e.parts().forEach(part -> resource(part, inner, offset));
+  }
+
+  private static long offset(NodeExplanation node) {
+    return node.contributions().stream()
+        .filter(each -> ScoreSources.isOffset(each.source()))
+        .mapToLong(Contribution::score)
+        .sum();
   }
 
   private static boolean restarts(ResourceExplanation e) {
@@ -55,7 +69,11 @@ public final class ExplanationText {
     String marker = node.chosen() ? "> " : "  ";
     String obstacle = node.obstacle().isEmpty() ? "" : ", " + node.obstacle();
     lines.add(indent + marker + node.node() + ": score " + Score.text(node.score()) + obstacle);
-    contributions(node.contributions(), indent);
+    contributions(
+        node.contributions().stream()
+            .filter(each -> !ScoreSources.isOffset(each.source()))
+            .toList(),
+        indent);
     if (!node.promotion().isEmpty()) {
       lines.add(indent + INDENT + INDENT + "for promotion only:");
       contributions(node.promotion(), indent);

@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -195,5 +196,46 @@ class ExplainerTest {
             .resource(decision.cluster().resource("C"))
             .toString()
             .contains(holder.describe()));
+  }
+
+  /** Explains a group of ip and server, which a policy penalizes on n1. */
+  private static List<String> penalizedGroup() throws Exception {
+    String cib =
+        """
+        <cib have-quorum='1' dc-uuid='1' validate-with='pacemaker-3.9'><configuration>
+          <crm_config><cluster_property_set id='o'>
+            <nvpair id='o1' name='stonith-enabled' value='false'/>
+          </cluster_property_set></crm_config>
+          <nodes><node id='1' uname='n1'/><node id='2' uname='n2'/></nodes>
+          <resources><group id='web'>%s%s</group></resources><constraints/></configuration>
+          <status>%s%s</status></cib>
+        """
+            .formatted(primitive("ip"), primitive("server"), state("1", "n1"), state("2", "n2"));
+    String policy =
+        """
+        import io.rulemaker.rules.fact.ClusterNode;
+        import io.rulemaker.rules.place.LocationScore;
+        rule "avoid n1" when ClusterNode( name == "n1" )
+        then insertLogical( new LocationScore( "web", "n1", -800, "low battery" ) ); end
+        """;
+    PolicySet policies = PolicySet.of(List.of(new PolicySource("ups.drl", policy)));
+    Explainer group = Explainer.of(CibReader.parse(cib, "test"), policies, 1_000_000);
+    return ExplanationText.of(group.resource(group.find("web")));
+  }
+
+  @Test
+  void explainsAGroupByTheChoiceOfItsFirstMember() throws Exception {
+    String why = penalizedGroup().get(1);
+    assertTrue(
+        why.startsWith("  Why: it follows its first member ip; for that member, chose n2"), why);
+    assertTrue(why.contains("mainly because of rule \"avoid n1\""), why);
+  }
+
+  @Test
+  void reportsThePolicyOffsetOnceAndNotAsAPreference() throws Exception {
+    List<String> lines = penalizedGroup();
+    String text = String.join("\n", lines);
+    assertEquals(1, lines.stream().filter(line -> line.contains("do not ban")).count(), text);
+    assertFalse(text.contains("prefers this node"), text);
   }
 }
