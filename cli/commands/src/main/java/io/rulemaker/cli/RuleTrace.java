@@ -8,6 +8,7 @@ import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A trace of the conclusions that each rule derived in one decision. */
@@ -34,7 +37,12 @@ final class RuleTrace {
   private static final int MAX_WARM_UPS = 200;
   private static final long WARM_UP_NANOS = 2_000_000_000L;
 
+  /** Matches a field of a conclusion that is not set, such as the position of a policy's score. */
+  private static final Pattern UNSET_FIELD =
+      Pattern.compile(", \\w+=(null|" + LocationScore.NO_POSITION + ")(?=[,\\]])");
+
   private final Map<String, String> files = new HashMap<>();
+  private final Set<String> customFiles = new HashSet<>();
 
   /** The conclusions, by file and rule. */
   @JsonProperty private final Map<String, Map<String, Set<String>>> conclusions = new TreeMap<>();
@@ -55,6 +63,9 @@ final class RuleTrace {
    */
   static RuleTrace of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
+    policies
+        .user()
+        .ifPresent(user -> user.rules().forEach(rule -> trace.customFiles.add(rule.policy())));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     Decision decision =
         new Scheduler(policies.withListener((fact, rule) -> trace.add(fact, rule, word)))
@@ -145,7 +156,7 @@ final class RuleTrace {
   }
 
   private void add(Object fact, Derivation rule, String word) {
-    String text = fact.toString();
+    String text = UNSET_FIELD.matcher(fact.toString()).replaceAll("");
     if (word == null || text.contains(word)) {
       String file = rule.policy().endsWith(".drl") ? rule.policy() : files.get(rule.rule());
       conclusions
@@ -155,12 +166,17 @@ final class RuleTrace {
     }
   }
 
+  /** Returns the trace as text, with the custom rules before the built-in ones. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    conclusions.forEach((file, rules) -> print(file, rules, MAX_LISTED, lines));
+    List<String> builtIn = new ArrayList<>();
+    conclusions.forEach(
+        (file, rules) ->
+            print(file, rules, MAX_LISTED, customFiles.contains(file) ? lines : builtIn));
     unmet.forEach(
         (file, rules) ->
             print(file + ": rules without a conclusion", rules, Integer.MAX_VALUE, lines));
+    lines.addAll(builtIn);
     return lines;
   }
 

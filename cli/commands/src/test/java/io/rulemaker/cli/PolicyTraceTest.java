@@ -149,6 +149,21 @@ class PolicyTraceTest {
   }
 
   @Test
+  void listsCustomRulesBeforeBuiltInRules() throws IOException {
+    List<String> headings = trace().lines().filter(line -> !line.startsWith(" ")).toList();
+    String file = directory.resolve("site.drl").toString();
+    assertEquals(List.of(file, file + ": rules without a conclusion"), headings.subList(0, 2));
+  }
+
+  @Test
+  void omitsFieldsThatAreNotSet() throws IOException {
+    String trace =
+        traceOf(POLICY.replace("NodeBan( $id, $node, ", "LocationScore( $id, $node, -5, "));
+    assertTrue(trace.contains("source=lag]"), trace);
+    assertFalse(trace.contains("=null") || trace.contains("2147483647"), trace);
+  }
+
+  @Test
   void jsonGroupsConclusionsAndUnmetConditionsByFileAndRule() throws IOException {
     JsonNode trace = new ObjectMapper().readTree(trace("--json"));
     String file = directory.resolve("site.drl").toString();
