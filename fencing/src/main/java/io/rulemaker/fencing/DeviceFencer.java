@@ -230,7 +230,7 @@ public final class DeviceFencer {
         () ->
             answer.complete(
                 new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
-    String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
+    String reason = "'" + request.target() + "' " + FencingResult.REJOINED;
     rejoined.thenRun(
         () -> answer.complete(new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG)));
     return answer;

@@ -235,7 +235,8 @@ final class ResultProcessor {
   private void fencingFailed(GraphAction action, FencingResult result, Step step) {
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
     boolean deviceFound = result.outcome() == FencingResult.Outcome.FAILED;
-    String text = "fencing of " + action.node() + " failed: " + result.reason();
+    String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
+    String text = "fencing of " + action.node() + ended + result.reason();
     if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
       controller.transition().fail(action.id());
       controller.requestDecision(text);

@@ -109,4 +109,18 @@ class WatchdogFencingTest {
     assertEquals("done", fencing.outcome());
     assertTrue(fencing.detail().contains("failure of device 'power'"), fencing.detail());
   }
+
+  @Test
+  void recordsTheWaitAndThatTheResetIsOnlyAssumed() {
+    start();
+
+    cluster.machine("c").pause(true);
+    cluster.run(8_000);
+    String pending = cluster.machine("a").state().fencings().get(0).detail();
+    assertTrue(pending.contains("includes a watchdog wait of "), pending);
+    cluster.run(90_000);
+
+    String done = cluster.machine("a").state().fencings().get(0).detail();
+    assertTrue(done.endsWith("no reboot was confirmed"), done);
+  }
 }

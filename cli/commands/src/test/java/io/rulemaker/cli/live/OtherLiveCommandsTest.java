@@ -347,4 +347,21 @@ Fencing History:
     assertTrue(
         ok("incident", "list").contains("n3 was lost: ONGOING: vip in an unknown state since "));
   }
+
+  @Test
+  void fencingHistoryDoesNotReportAWatchdogWaitAsARebootOrAFailure() {
+    String assumed =
+        "assumed after the watchdog wait to be reset or to have stopped its resources;"
+            + " no reboot was confirmed";
+    String rejoined = "'n3' rejoined before the watchdog wait ended";
+    cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 0, "done", assumed, 0));
+    cluster.fencings.add(new Reply.Fencing("n3", "reboot", "n1", 0, "failed", rejoined, 0));
+    for (String text : List.of(ok("status"), ok("fence", "history"))) {
+      assertTrue(text.contains("watchdog fencing of n2 successful: "), text);
+      assertTrue(text.contains("watchdog fencing of n3 canceled: "), text);
+    }
+    String xml = ok("fence", "history", "--output-as=xml");
+    assertTrue(xml.contains("status=\"failed\""), xml);
+    assertFalse(xml.contains("assumed"), xml);
+  }
 }

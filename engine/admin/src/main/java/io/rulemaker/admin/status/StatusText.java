@@ -16,6 +16,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
@@ -368,13 +369,25 @@ public record StatusText(
 
   /** Formats a fencing operation as one line. */
   public static String line(Reply.Fencing fencing) {
-    String operation =
-        fencing.action() + " of " + fencing.target() + " " + outcome(fencing.outcome());
     String when = "pending".equals(fencing.outcome()) ? "since" : "completed";
     String time = Dates.formatUtc(Instant.ofEpochMilli(fencing.atMs()));
-    String detail = fencing.detail();
-    return "%s: origin=%s, %s='%s'".formatted(operation, fencing.origin(), when, time)
-        + (detail == null || detail.isEmpty() ? "" : " (" + detail + ")");
+    String detail = Objects.requireNonNullElse(fencing.detail(), "");
+    return "%s: origin=%s, %s='%s'"
+            .formatted(operation(fencing, detail), fencing.origin(), when, time)
+        + (detail.isEmpty() ? "" : " (" + detail + ")");
+  }
+
+  /**
+   * Names an operation and its outcome. A watchdog wait neither confirms nor rules out a reboot.
+   */
+  private static String operation(Reply.Fencing fencing, String detail) {
+    boolean canceled = detail.endsWith(FencingResult.REJOINED);
+    boolean watchdog = canceled || detail.endsWith(FencingResult.WATCHDOG_ASSUMED);
+    return "%s of %s %s"
+        .formatted(
+            watchdog ? "watchdog fencing" : fencing.action(),
+            fencing.target(),
+            canceled ? "canceled" : outcome(fencing.outcome()));
   }
 
   private static String outcome(String outcome) {

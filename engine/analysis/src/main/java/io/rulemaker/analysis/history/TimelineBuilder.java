@@ -291,10 +291,11 @@ public final class TimelineBuilder {
 
   private void fencingFinished(long atMs, Event.FencingFinished end) {
     String node = end.request().target();
-    String reason = end.result().reason();
+    String reason = end.result().detail();
     boolean unfences = end.request().unfences();
     long beganMs = Objects.requireNonNullElse(fencingStartsMs.remove(node), atMs);
-    String failure = end.result().succeeded() ? "" : "failed: " + reason;
+    String ended = end.result().canceledByRejoin() ? "canceled: " : "failed: ";
+    String failure = end.result().succeeded() ? "" : ended + reason;
     actions.add(
         new ExecutedAction(beganMs, atMs, node, "", unfences ? "unfence" : "fence", failure));
     if (!unfences) {

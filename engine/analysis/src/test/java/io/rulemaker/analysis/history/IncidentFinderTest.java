@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.fixtures.RetainedSize;
@@ -168,5 +171,25 @@ class IncidentFinderTest extends TimelineScript {
     assertEquals(
         List.of("the Kafka brokers were unavailable to this member"),
         incidents().stream().map(Incident::summary).toList());
+  }
+
+  @Test
+  void reportsWhatIsKnownAfterAWatchdogWait() {
+    webRunsOn("s1");
+    loss(11_000, "s1");
+    watchdogWait(12_000, Outcome.FAILED, "'s1' rejoined before the watchdog wait ended");
+    watchdogWait(13_000, Outcome.DONE, "");
+    assertEquals(
+        List.of(
+            "s1 was lost",
+            "fencing of s1 canceled: 's1' rejoined before the watchdog wait ended",
+            "fencing of s1 succeeded (assumed after the watchdog wait to be reset or to have"
+                + " stopped its resources; no reboot was confirmed)"),
+        incidents().get(0).failures());
+  }
+
+  private void watchdogWait(long atMs, Outcome outcome, String reason) {
+    FencingResult result = new FencingResult(outcome, reason, FencingResult.WATCHDOG);
+    builder.take(BEGIN_MS + atMs, new Event.FencingFinished(null, fencingOf("s1"), result));
   }
 }

@@ -19,6 +19,14 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   /** The prefix of the reason that is reported when fencing succeeded although a device failed. */
   public static final String DEVICE_FAILED = "fell back after the failure of device ";
 
+  /** What is known about a node after its watchdog wait has elapsed. */
+  public static final String WATCHDOG_ASSUMED =
+      "assumed after the watchdog wait to be reset or to have stopped its resources;"
+          + " no reboot was confirmed";
+
+  /** The end of the reason that is reported when the target rejoins during its watchdog wait. */
+  public static final String REJOINED = "rejoined before the watchdog wait ended";
+
   public FencingResult {
     Require.present(outcome, "outcome");
     reason = reason == null ? "" : reason;
@@ -60,6 +68,19 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   /** Returns whether this result assumes that the target was reset by its own watchdog. */
   public boolean byWatchdog() {
     return WATCHDOG.equals(device);
+  }
+
+  /** Returns whether the watchdog wait was canceled because the target rejoined. */
+  public boolean canceledByRejoin() {
+    return byWatchdog() && reason.endsWith(REJOINED);
+  }
+
+  /** Returns the reason for operators, which also states if success is only assumed. */
+  public String detail() {
+    if (!succeeded() || !byWatchdog()) {
+      return reason;
+    }
+    return reason.isEmpty() ? WATCHDOG_ASSUMED : reason + "; " + WATCHDOG_ASSUMED;
   }
 
   public boolean succeeded() {

@@ -89,7 +89,7 @@ public final class FencingHistory {
             origin,
             self.wallMs(),
             result.succeeded() ? "done" : "failed",
-            result.reason(),
+            result.detail(),
             tookMs,
             byDevice && cib != null ? FencingDigest.of(cib) : null,
             byDevice && !request.unfences() ? instance : null));

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.controller.report.Incident;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.scheduler.fence.FencingDigest;
@@ -149,8 +150,13 @@ public final class PendingFencing {
 
   /** Returns the entry that shows this fencing as pending in the history. */
   Fencing toEntry() {
-    return new Fencing(
-        target(), request().action(), origin, startWallMs, "pending", "by " + fencer, 0);
+    String detail = "by " + fencer;
+    if (waitsForWatchdog()) {
+      detail +=
+          "; includes a watchdog wait of %s unless a fence device succeeds"
+              .formatted(Incident.seconds(request().watchdogMs()));
+    }
+    return new Fencing(target(), request().action(), origin, startWallMs, "pending", detail, 0);
   }
 
   boolean waitsForWatchdog() {

@@ -64,7 +64,11 @@ public final class EventLogger {
       FencingResult result = finished.result();
       String fencing = describe(finished.request());
       if (result.succeeded() && result.reason().startsWith(FencingResult.DEVICE_FAILED)) {
-        LOG.error("Fenced {} with device {}: {}", fencing, result.device(), result.reason());
+        LOG.error("Fenced {} with device {}: {}", fencing, result.device(), result.detail());
+      } else if (result.succeeded() && result.byWatchdog()) {
+        LOG.warn("Fenced {} with device {}: {}", fencing, result.device(), result.detail());
+      } else if (result.canceledByRejoin()) {
+        LOG.warn("Canceled fencing {}: {}", fencing, result.reason());
       } else if (result.succeeded()) {
         LOG.warn("Fenced {} with device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
