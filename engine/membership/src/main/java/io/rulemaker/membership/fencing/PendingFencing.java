@@ -6,7 +6,6 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
-import io.rulemaker.controller.report.Incident;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.scheduler.fence.FencingDigest;
@@ -153,8 +152,8 @@ public final class PendingFencing {
     String detail = "by " + fencer;
     if (waitsForWatchdog()) {
       detail +=
-          "; includes a watchdog wait of %s unless a fence device succeeds"
-              .formatted(Incident.seconds(request().watchdogMs()));
+          "; includes a watchdog wait of %s s unless a fence device succeeds"
+              .formatted(request().watchdogMs() / 1000.0);
     }
     return new Fencing(target(), request().action(), origin, startWallMs, "pending", detail, 0);
   }
