@@ -7,7 +7,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ExpectedState;
-import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
@@ -108,7 +107,7 @@ public final class ResourceChanges {
    * @param node if not null, the restart fails unless this is the only node that runs the resource
    */
   public static Change restart(String id, String node) {
-    return Uninterruptible.change(stopAndStart(id, node));
+    return Change.uninterruptible(stopAndStart(id, node));
   }
 
   private static Change stopAndStart(String id, String node) {

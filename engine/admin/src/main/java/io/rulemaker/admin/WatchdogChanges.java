@@ -9,7 +9,6 @@ import static io.rulemaker.scheduler.config.WatchdogOptions.PROPERTY;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
-import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
@@ -56,7 +55,7 @@ public final class WatchdogChanges {
           "Invalid watchdog timeout '%s': expected %s.",
           text(timeoutMs), WatchdogOptions.DEVICE_RANGE);
     }
-    return Uninterruptible.change(armAndEnable(timeoutMs));
+    return Change.uninterruptible(armAndEnable(timeoutMs));
   }
 
   private static Change armAndEnable(long timeoutMs) {

@@ -15,6 +15,15 @@ public interface Change {
     return context -> context.edit(edit);
   }
 
+  /** Returns a change that is {@link Uninterruptible} while it runs. */
+  static Change uninterruptible(Change steps) {
+    return context -> {
+      try (Uninterruptible ignored = new Uninterruptible()) {
+        steps.run(context);
+      }
+    };
+  }
+
   /** An edit of the configuration. It is reapplied if it conflicts with a concurrent change. */
   @FunctionalInterface
   interface Edit {

@@ -15,15 +15,6 @@ public final class Uninterruptible implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Returns a change that is protected while it runs. */
-  public static Change change(Change steps) {
-    return context -> {
-      try (Uninterruptible ignored = new Uninterruptible()) {
-        steps.run(context);
-      }
-    };
-  }
-
   private void delayExit() {
     System.err.println("Interrupted: finishing the operation before exiting.");
     closed.join();
