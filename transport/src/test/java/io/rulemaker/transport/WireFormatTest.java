@@ -160,10 +160,11 @@ class WireFormatTest {
             new ConfigurationVersion(0, 129, 7, 3),
             41,
             List.of("web3"),
+            List.of("web2"),
             1_000,
             false),
         new MemberMessage.HeartbeatResponse(
-            129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true),
+            129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true, false),
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
         new MemberMessage.Resign(129, "shutting down"),
@@ -179,7 +180,7 @@ class WireFormatTest {
             "web2#1", 6, new Event.OperationFinished(KEY, "web1", REQUEST, RESULT), null),
         new MemberMessage.FencedInstance(129, "web3", "web3#2"),
         new MemberMessage.LeaveRequest(129, "web3#2", HOLDS),
-        new MemberMessage.LeaveResponse(129, "web3#2"));
+        new MemberMessage.LeaveResponse(129, "web3#2", true));
   }
 
   @ParameterizedTest

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -49,7 +50,8 @@ final class FenceChecker {
     List<String> names = nodes.stream().map(node -> node.name).toList();
     List<FenceCheck.NodeResult> results = new ArrayList<>();
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1)) {
-      SbdPrecondition.ClusterState known = new SbdPrecondition.ClusterState(state.cib(), cluster);
+      SbdPrecondition.ClusterState known =
+          new SbdPrecondition.ClusterState(state.cib(), cluster, Set.of());
       DeviceCheck check =
           new DeviceCheck(
               new FenceAgents(Path.of("/usr/sbin"), processes),

@@ -139,6 +139,7 @@ public sealed interface MemberMessage extends Message {
    * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
    *     been sent
    * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
+   * @param migrationTargets the nodes on which a live migration may activate a resource
    * @param leaseMs the cluster-wide loss detection time, which the receivers adopt
    * @param watchdogsReleased whether a committed configuration disables watchdog fencing
    */
@@ -151,6 +152,7 @@ public sealed interface MemberMessage extends Message {
       ConfigurationVersion version,
       long statusNumber,
       List<String> fencingTargets,
+      List<String> migrationTargets,
       long leaseMs,
       boolean watchdogsReleased)
       implements MemberMessage {
@@ -161,6 +163,7 @@ public sealed interface MemberMessage extends Message {
       Require.term(term, "term");
       followers = Require.all(followers, "followers");
       fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
+      migrationTargets = Require.copyOrEmpty(migrationTargets, "migrationTargets");
       Require.present(version, "version");
     }
   }
@@ -173,6 +176,7 @@ public sealed interface MemberMessage extends Message {
    * @param policyProblem why the follower cannot use the policies in its configuration; null if it
    *     can
    * @param recovering whether it is a non-voting follower because it has not caught up yet
+   * @param migrationTarget whether it knows that it is the target of a live migration
    */
   record HeartbeatResponse(
       long term,
@@ -180,7 +184,8 @@ public sealed interface MemberMessage extends Message {
       String instance,
       long watchdogMs,
       String policyProblem,
-      boolean recovering)
+      boolean recovering,
+      boolean migrationTarget)
       implements MemberMessage {
     public HeartbeatResponse {
       Require.name(instance, "instance");
@@ -375,8 +380,13 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** Acknowledges a {@link LeaveRequest}; the follower may now exit. */
-  record LeaveResponse(long term, String instance) implements MemberMessage {
+  /**
+   * Acknowledges a {@link LeaveRequest}; the follower may now exit.
+   *
+   * @param committed whether a quorum has stored what the follower leaves running, so that no
+   *     leader relies on its self-fencing to stop those resources
+   */
+  record LeaveResponse(long term, String instance, boolean committed) implements MemberMessage {
     public LeaveResponse {
       Require.name(instance, "instance");
     }

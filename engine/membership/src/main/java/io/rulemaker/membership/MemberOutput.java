@@ -117,18 +117,25 @@ public sealed interface MemberOutput {
   /**
    * Shuts down this node: all actions are rejected, the link is closed, and the service exits.
    *
-   * @param clean whether its resources have stopped; if not, the service must exit immediately
+   * @param clean whether its managed resources have stopped; if not, the service must exit
+   *     immediately
+   * @param released whether it may end self-fencing, because it leaves no resource running or a
+   *     quorum has stored which ones
    * @param fenced whether the node was fenced; if so, the service must not restart automatically
    */
-  record Leave(boolean clean, boolean fenced, String reason) implements MemberOutput {
+  record Leave(boolean clean, boolean released, boolean fenced, String reason)
+      implements MemberOutput {
     /** The exit of a node that has learned that it was fenced. */
     public static final Leave FENCED =
         new Leave(
-            false, true, "this node was fenced or confirmed to be down, and must stop; reboot it");
+            false,
+            false,
+            true,
+            "this node was fenced or confirmed to be down, and must stop; reboot it");
 
-    /** Creates the exit of a node that was not fenced. */
+    /** Creates the exit of a node that was not fenced; it is clean only if no resource runs. */
     public Leave(boolean clean, String reason) {
-      this(clean, false, reason);
+      this(clean, clean, false, reason);
     }
   }
 

@@ -77,6 +77,7 @@ public final class StepHeartbeats {
         last.version(),
         last.statusNumber(),
         last.fencingTargets(),
+        last.migrationTargets(),
         last.leaseMs(),
         last.watchdogsReleased());
   }

@@ -91,6 +91,7 @@ class InvariantTest {
                 version,
                 0,
                 List.of(),
+                List.of(),
                 ScriptedCluster.LEASE_MS,
                 false)));
     cluster.run(ScriptedCluster.LEASE_MS / 10);

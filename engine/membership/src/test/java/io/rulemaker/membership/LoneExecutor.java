@@ -88,6 +88,7 @@ final class LoneExecutor {
             new ConfigurationVersion(0, 0, 0, 0),
             0,
             List.of(),
+            List.of(),
             1_000,
             false));
   }
@@ -164,7 +165,7 @@ final class LoneExecutor {
   }
 
   void confirmLeave() {
-    receive(new MemberMessage.LeaveResponse(TERM, INSTANCE));
+    receive(new MemberMessage.LeaveResponse(TERM, INSTANCE, true));
   }
 
   <T> List<T> sent(Class<T> type) {

@@ -79,7 +79,17 @@ class MissedMessagesTest {
   private static MemberMessage.Heartbeat heartbeat(
       ScriptedCluster cluster, long term, ConfigurationVersion version, String... followers) {
     return new MemberMessage.Heartbeat(
-        term, cluster.nowMs(), List.of(followers), true, true, version, 0, List.of(), 1_000, false);
+        term,
+        cluster.nowMs(),
+        List.of(followers),
+        true,
+        true,
+        version,
+        0,
+        List.of(),
+        List.of(),
+        1_000,
+        false);
   }
 
   /** Without the rejection, the leader would wait for the result until the operation times out. */

@@ -29,7 +29,8 @@ class StandingTest {
     b.step(new MemberInput.Stored(1), 0); // The end of its recovery.
     b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =
-        new MemberMessage.Heartbeat(64, 0, NODES, true, true, VERSION, 0, List.of(), 1_000, false);
+        new MemberMessage.Heartbeat(
+            64, 0, NODES, true, true, VERSION, 0, List.of(), List.of(), 1_000, false);
 
     b.step(new MessageReceived("a", heartbeat), 900, 800);
 

@@ -28,6 +28,7 @@ class StepHeartbeatsTest {
         new ConfigurationVersion(0, term, 1, 0),
         7,
         List.of("d"),
+        List.of(),
         1_000,
         watchdogsReleased);
   }
@@ -78,6 +79,7 @@ class StepHeartbeatsTest {
             true,
             new ConfigurationVersion(0, 64, 1, 0),
             7,
+            List.of(),
             List.of(),
             1_000,
             false);

@@ -74,7 +74,8 @@ class UnsureLeaderTest {
     leader.step(
         new MemberInput.MessageReceived(
             "b",
-            new MemberMessage.HeartbeatResponse(term, cluster.nowMs(), "b#2", 0, null, false)));
+            new MemberMessage.HeartbeatResponse(
+                term, cluster.nowMs(), "b#2", 0, null, false, false)));
     leader.step(
         new MemberInput.LocalEvent(
             // Putting a in standby would move db.

@@ -437,9 +437,12 @@ public final class NodeService {
 
   private void onLeave(MemberOutput.Leave leave) {
     worker.refuse("this node left the cluster");
+    if (leave.released()) {
+      watchdog.release();
+      sbd.release();
+    }
     if (leave.clean()) {
       EventLogger.LOG.info("Leaving the cluster: {}", leave.reason());
-      sbd.release();
       stop(ExitCodes.OK);
       return;
     }

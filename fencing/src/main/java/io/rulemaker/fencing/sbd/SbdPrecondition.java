@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.fencing.FenceDevice;
 import io.rulemaker.fencing.FencingPrecondition;
 import io.rulemaker.fencing.sbd.SbdReport.Unprotected;
@@ -12,8 +13,10 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Allows SBD fencing only if the target's last report shows that a poison pill will reset the
@@ -23,8 +26,13 @@ public final class SbdPrecondition implements FencingPrecondition {
   private final SbdDiskReader reader;
   private final Supplier<CompletableFuture<ClusterState>> state;
 
-  /** This node's CIB, including the status section, and the cluster model built from it. */
-  public record ClusterState(Element cib, Cluster cluster) {}
+  /**
+   * This node's CIB, including the status section, and the cluster model built from it.
+   *
+   * @param stored the holders in this node's stored configuration, which a new leader may not have
+   *     reported in the status yet
+   */
+  public record ClusterState(Element cib, Cluster cluster, Set<Holder> stored) {}
 
   /** Creates the precondition; {@code state} is called for each action of an SBD device. */
   public SbdPrecondition(ProcessRunner processes, Supplier<CompletableFuture<ClusterState>> state) {
@@ -45,6 +53,9 @@ public final class SbdPrecondition implements FencingPrecondition {
 
   private CompletableFuture<Optional<String>> violation(
       ClusterState now, String id, String target) {
+    if (hasLeftRunning(now, target)) {
+      return rejected("it shut down with resources running, and may have stopped its sbd daemon");
+    }
     SbdReport report = SbdReport.of(now.cib(), target).orElse(null);
     if (report instanceof Unprotected unprotected) {
       return rejected(unprotected.reason());
@@ -67,6 +78,11 @@ public final class SbdPrecondition implements FencingPrecondition {
     return node != null && (node.online() || !node.active.isEmpty())
         ? rejected("it has not reported a running sbd daemon")
         : completedFuture(Optional.empty());
+  }
+
+  private static boolean hasLeftRunning(ClusterState now, String target) {
+    return Stream.concat(now.stored().stream(), Holder.read(now.cib(), Holder.REPORTED).stream())
+        .anyMatch(each -> each.node().equals(target) && each.contact() == Holder.Contact.LEFT);
   }
 
   /**

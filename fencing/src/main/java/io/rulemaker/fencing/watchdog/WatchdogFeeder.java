@@ -23,7 +23,8 @@ import java.util.function.LongSupplier;
  *       exits with no resources running. A failed or slow startup therefore cannot cause a reboot
  *       loop.
  *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline is
- *       extended while the node is in contact with a quorate leader or runs no resources.
+ *       extended while the node is in contact with a quorate leader or runs no resources. The
+ *       target of a live migration counts as running one.
  *   <li>Closing the device feeds it once more. The other members must allow for that in any case,
  *       because a killed process closes it too. It is therefore closed just before it expires,
  *       which gives an election more time without delaying a failover.
@@ -65,6 +66,7 @@ public final class WatchdogFeeder {
   private boolean stopped;
   private boolean required;
   private boolean fenced;
+  private boolean migrationTarget;
   private String lastWarning;
 
   /**
@@ -90,6 +92,7 @@ public final class WatchdogFeeder {
     this.warnings = warnings;
     this.state = store.load().orElse(null);
     this.appliedMs = state == null ? DISABLED : state.timeoutMs();
+    this.migrationTarget = state != null && state.migrationTarget();
     this.lastTickMs = clock.getAsLong();
     this.lastStallEndMs = lastTickMs;
     this.stallMs = state == null ? 0 : state.timeoutMs(); // The previous process may have stalled.
@@ -145,13 +148,17 @@ public final class WatchdogFeeder {
       return;
     }
     required = selfFencing.mode() == Mode.REQUIRED;
+    // A restarted service knows of no migration until it has rejoined.
+    migrationTarget =
+        selfFencing.migrationTarget()
+            || (migrationTarget && selfFencing.standing() != Standing.COUNTED_ON);
     long nowMs = clock.getAsLong();
     boolean safe =
         selfFencing.standing() == Standing.COUNTED_ON
-            || (selfFencing.standing() == Standing.ALONE && idle.getAsBoolean());
+            || (selfFencing.standing() == Standing.ALONE && isIdle());
     trackStalls(selfFencing.timeout(), safe, nowMs);
     try {
-      if (!joined && idle.getAsBoolean()) {
+      if (!joined && isIdle()) {
         disarm();
         return;
       }
@@ -164,6 +171,10 @@ public final class WatchdogFeeder {
     } catch (IOException e) {
       warn("Cannot use watchdog " + device + ": " + e.getMessage());
     }
+  }
+
+  private boolean isIdle() {
+    return !migrationTarget && idle.getAsBoolean();
   }
 
   /**
@@ -197,7 +208,7 @@ public final class WatchdogFeeder {
 
   private void arm() throws IOException {
     // Persist the state before arming, so that a restarted process cannot miss an armed device.
-    store.save(new WatchdogState(0, NO_DEADLINE));
+    store.save(new WatchdogState(0, NO_DEADLINE, migrationTarget));
     long confirmedTimeoutMs;
     try {
       confirmedTimeoutMs = device.open(requestedMs);
@@ -209,7 +220,7 @@ public final class WatchdogFeeder {
     }
     open = true;
     appliedMs = requestedMs;
-    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
+    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE, migrationTarget);
     if (confirmedTimeoutMs == 0) {
       warn(unreliable());
     } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
@@ -228,7 +239,9 @@ public final class WatchdogFeeder {
 
   private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs, long queuedMs)
       throws IOException {
-    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs));
+    state =
+        new WatchdogState(
+            state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs), migrationTarget);
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
@@ -273,14 +286,16 @@ public final class WatchdogFeeder {
 
   /**
    * Stops feeding because the service is exiting. If resources may still be running, the device
-   * stays armed.
+   * stays armed, unless the shutdown is graceful and no other node relies on the reset.
    *
-   * @param clean whether the cluster has confirmed that no resources run on this node
+   * @param clean whether all managed resources have stopped
+   * @param released whether no resource is left running, or a quorum has stored which ones
    */
-  public synchronized void stop(boolean clean) {
+  public synchronized void stop(boolean clean, boolean released) {
     stopped = true;
+    boolean promised = state != null && state.feedUntilMs() != NO_DEADLINE;
     try {
-      if (clean || (!fenced && idle.getAsBoolean())) {
+      if (released || (clean && !promised) || (!fenced && isIdle())) {
         disarm();
       } else if (state != null) {
         String reason = fenced ? "This node was fenced" : "Resources may still run here";
@@ -308,7 +323,8 @@ public final class WatchdogFeeder {
    */
   private void openIfClosed() throws IOException {
     if (!open) {
-      state = new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs());
+      state =
+          new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs(), migrationTarget);
       open = true;
     }
   }

@@ -61,18 +61,18 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
 
     assertEquals("", tick(feeder, Standing.ALONE));
-    feeder.stop(false);
+    feeder.stop(false, false);
 
     assertEquals("", written());
   }
 
   @Test
   void disarmsDeviceOnUncleanExitOnlyIfNoResourcesRun() throws IOException {
-    joined().stop(false);
+    joined().stop(false, false);
     assertEquals(FED, written(), "closed without being disarmed");
 
     idle = true;
-    joined().stop(false);
+    joined().stop(false, false);
     assertEquals(DISARMED, written());
   }
 
@@ -200,7 +200,7 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
     feeder.join();
 
-    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, LossDetection.DEFAULT), 0);
+    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, false, LossDetection.DEFAULT), 0);
 
     assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
     assertTrue(newProcess().appliedTimeoutMs().isEmpty());
@@ -244,12 +244,12 @@ class WatchdogFeederTest {
   }
 
   private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
-    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, LossDetection.DEFAULT), queuedMs);
+    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, false, LossDetection.DEFAULT), queuedMs);
     return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
-    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, LossDetection.DEFAULT), queuedMs);
+    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, false, LossDetection.DEFAULT), queuedMs);
     return written();
   }
 

@@ -333,7 +333,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       if (leave.fenced()) {
         feeder.fenced();
       }
-      feeder.stop(leave.clean());
+      feeder.stop(leave.clean(), leave.released());
     }
     exit(true);
     machine.left(leave);

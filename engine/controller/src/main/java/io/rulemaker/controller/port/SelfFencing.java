@@ -7,12 +7,14 @@ import io.rulemaker.scheduler.config.LossDetection;
  *
  * @param mode whether other nodes may rely on a watchdog reset
  * @param standing whether a leader with quorum considers this node active
+ * @param migrationTarget whether a live migration may activate a resource on this node
  * @param timeout the loss detection time that this node uses
  */
-public record SelfFencing(Mode mode, Standing standing, LossDetection timeout) {
+public record SelfFencing(
+    Mode mode, Standing standing, boolean migrationTarget, LossDetection timeout) {
   /** The value for a node that never promises to self-fence. */
   public static final SelfFencing NEVER =
-      new SelfFencing(Mode.OFF, Standing.ALONE, LossDetection.DEFAULT);
+      new SelfFencing(Mode.OFF, Standing.ALONE, false, LossDetection.DEFAULT);
 
   /** Whether other nodes may rely on a watchdog reset of this node. */
   public enum Mode {

@@ -2,6 +2,7 @@ package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.SelfFencing.Mode;
+import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 
@@ -21,6 +22,10 @@ public final class Watchdogs {
   private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
+  private boolean migrationTarget;
+
+  /** The newest heartbeat that this member has sent or followed; null before the first. */
+  private Heartbeat newest;
 
   public Watchdogs(LocalNode self, Disk disk, Quorum quorum, WitnessVote witness) {
     this.self = self;
@@ -48,6 +53,25 @@ public final class Watchdogs {
     // While watchdog fencing stays disabled, keep the release from an earlier leader. A new leader
     // cannot release this node until it has committed a CIB.
     released = byLeader || (released && !isReliedUpon());
+  }
+
+  /**
+   * Records whether a heartbeat lists this member as the target of a live migration. Only the
+   * newest heartbeat of a leader with quorum shows that a migration is over.
+   */
+  public void recordMigrationTargets(Heartbeat heartbeat) {
+    if (newest == null
+        || heartbeat.term() > newest.term()
+        || (heartbeat.term() == newest.term() && heartbeat.sentMs() >= newest.sentMs())) {
+      newest = heartbeat;
+      migrationTarget &= !heartbeat.quorate();
+    }
+    migrationTarget |= heartbeat.migrationTargets().contains(self.name());
+  }
+
+  /** Returns whether another node may activate a resource here without a local action. */
+  public boolean isMigrationTarget() {
+    return migrationTarget;
   }
 
   public Mode mode() {

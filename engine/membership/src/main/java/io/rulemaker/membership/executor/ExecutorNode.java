@@ -199,7 +199,7 @@ public final class ExecutorNode implements Participant {
     if (name.equals(ISOLATION_TIMER)) {
       applyNoQuorumPolicy();
     } else if (name.equals(Timers.LEAVE_REQUEST) && departing) {
-      depart(", but no leader confirmed the shutdown");
+      depart(false, ", but no leader confirmed the shutdown");
     }
   }
 
@@ -217,7 +217,7 @@ public final class ExecutorNode implements Participant {
     registered = false;
     requests.handleLeaderLoss();
     if (departing) {
-      depart(", and the leader was lost");
+      depart(false, ", and the leader was lost");
     }
   }
 
@@ -258,7 +258,7 @@ public final class ExecutorNode implements Participant {
     } else if (message instanceof MemberMessage.LeaveResponse response
         && departing
         && response.instance().equals(instance)) {
-      depart("");
+      depart(response.committed(), "");
     }
   }
 
@@ -270,8 +270,10 @@ public final class ExecutorNode implements Participant {
     }
   }
 
-  private void depart(String circumstance) {
-    leave(true, resources.holdings().describeShutdown() + circumstance);
+  private void depart(boolean committed, String circumstance) {
+    boolean released = committed || resources.holdings().all().isEmpty();
+    String reason = resources.holdings().describeShutdown() + circumstance;
+    leave(new MemberOutput.Leave(true, released, false, reason));
   }
 
   private void relay(MemberMessage.ForwardResponse response) {

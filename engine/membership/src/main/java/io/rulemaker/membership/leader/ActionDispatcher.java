@@ -80,8 +80,15 @@ final class ActionDispatcher {
     return replication.isRegistered(action.node())
         && (!term.quorate()
             || ExclusionGuard.arrivalOf(action.request())
-                .map(replication::isCommitted)
+                .map(this::isReadyForMigration)
                 .orElse(true));
+  }
+
+  /** A watchdog resets only a member that knows that it may be running a resource. */
+  private boolean isReadyForMigration(Holder target) {
+    return replication.isCommitted(target)
+        && (promises.waitMs(target.node()) == 0
+            || term.heartbeats().isMigrationAcknowledgedBy(target.node()));
   }
 
   private boolean isListed(PerformOperation action) {

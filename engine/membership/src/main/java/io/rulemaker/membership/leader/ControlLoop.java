@@ -12,6 +12,7 @@ import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -40,6 +41,7 @@ public final class ControlLoop {
   private final Replication replication;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
+  private final FencingCoordinator fencings;
   private final VoterChanges voterChanges;
   private final MemberChanges memberChanges;
   private final Acknowledgements acknowledgements;
@@ -64,6 +66,7 @@ public final class ControlLoop {
     this.replication = replication;
     this.registry = leader.registry();
     this.promises = leader.promises();
+    this.fencings = leader.fencings();
     this.voterChanges = new VoterChanges(leader, replication, memberChanges);
     this.memberChanges = memberChanges;
     this.acknowledgements = acknowledgements;
@@ -287,6 +290,7 @@ public final class ControlLoop {
     if (instance.equals(term.followers().instance(node))) {
       registry.guard().recordLeft(node, holds);
       registry.leaveRequests().add(node);
+      promises.withdrawIfLeftRunning(node);
       updateRegistry();
     }
   }
@@ -299,7 +303,18 @@ public final class ControlLoop {
     if (term.hasConfirmedQuorum()) {
       replication.writeRecords();
     }
+    registry.announceMigrationTargets();
     dispatcher.releaseRegistered();
-    registry.leaveRequests().releaseUnlisted(replication.isSoleWriter(), replication.idle());
+    registry
+        .leaveRequests()
+        .releaseUnlisted(replication.isSoleWriter(), replication.idle(), this::isLeaveCommitted);
+  }
+
+  /**
+   * Returns whether neither this leader nor a later one relies on the self-fencing of a leaving
+   * node to stop the resources that it leaves running.
+   */
+  boolean isLeaveCommitted(String node) {
+    return replication.isUnregistered(node) && !fencings.targets().contains(node);
   }
 }

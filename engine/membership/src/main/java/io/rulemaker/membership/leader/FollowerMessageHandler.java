@@ -108,6 +108,10 @@ public final class FollowerMessageHandler {
     }
     promises.recordResponse(sender, response).ifPresent(loop::submitPromise);
     policies.usableBy(sender, response.policyProblem());
+    if (response.migrationTarget()
+        && term.heartbeats().acknowledgeMigration(sender, response.sentMs())) {
+      term.whenLeaseValid(loop::updateRegistry);
+    }
   }
 
   private void handleFollowerMessage(String sender, Message message) {

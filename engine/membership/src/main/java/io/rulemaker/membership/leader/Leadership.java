@@ -210,6 +210,11 @@ public record Leadership(
     return context.registry().leaveRequests().canExit();
   }
 
+  /** Returns whether a quorum has stored what this node leaves running. */
+  public boolean isLeaveCommitted() {
+    return loop.isLeaveCommitted(member().self().name());
+  }
+
   public void announceResignation(String reason) {
     member()
         .out()

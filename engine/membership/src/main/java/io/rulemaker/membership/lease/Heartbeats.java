@@ -10,12 +10,16 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.status.StatusReplica;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Sends a leader's heartbeats, and vote requests to the members that are not its followers. */
 public final class Heartbeats {
@@ -25,12 +29,20 @@ public final class Heartbeats {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
+  private final Watchdogs watchdog;
   private final StatusReplica replica;
   private final long term;
   private final Followers followers;
   private final CommittedCib committed;
   private final FencingCoordinator fencings;
   private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
+
+  /** For each migration target, the time from which heartbeats list it, in ms. */
+  private final Map<String, Long> migrationTargetSinceMs = new TreeMap<>();
+
+  /** The migration targets that know that they are listed. */
+  private final Set<String> readyTargets = new HashSet<>();
+
   private long lastSentMs;
   private boolean watchdogsReleased;
 
@@ -46,6 +58,7 @@ public final class Heartbeats {
     this.view = member.view();
     this.quorum = member.quorum();
     this.witness = member.witness();
+    this.watchdog = member.watchdog();
     this.replica = member.replica();
     this.term = term;
     this.followers = followers;
@@ -57,7 +70,10 @@ public final class Heartbeats {
   /** Broadcasts a heartbeat, and requests the votes of the witness and of new members. */
   void broadcast(boolean quorate) {
     lastSentMs = self.nowMs();
-    out.broadcast(create(quorate));
+    Heartbeat heartbeat = create(quorate);
+    watchdog.recordMigrationTargets(heartbeat);
+    acknowledgeMigration(self.name(), lastSentMs);
+    out.broadcast(heartbeat);
     if (disk.promised() > term) {
       return; // Do not request votes for this term, because a re-election is in progress.
     }
@@ -80,6 +96,7 @@ public final class Heartbeats {
         committed.version(),
         replica.term() == term ? replica.number() : 0,
         fencings.targets(),
+        List.copyOf(migrationTargetSinceMs.keySet()),
         self.leaseMs(),
         watchdogsReleased);
   }
@@ -93,6 +110,32 @@ public final class Heartbeats {
       watchdogsReleased = released;
       out.timer(Timers.HEARTBEAT, 0);
     }
+  }
+
+  /** Sets the nodes that heartbeats list as the targets of live migrations. */
+  public void announceMigrationTargets(List<String> nodes) {
+    migrationTargetSinceMs.keySet().retainAll(nodes);
+    readyTargets.retainAll(nodes);
+    for (String node : nodes) {
+      if (migrationTargetSinceMs.putIfAbsent(node, self.nowMs() + 1) == null
+          && watchdog.isReliedUpon()) {
+        out.timer(Timers.HEARTBEAT, 1);
+      }
+    }
+  }
+
+  /** Returns whether a member has answered a heartbeat that lists it as a migration target. */
+  public boolean isMigrationAcknowledgedBy(String node) {
+    return readyTargets.contains(node);
+  }
+
+  /**
+   * Records that a member considered itself a migration target after the heartbeat that was sent at
+   * the given time. Returns true if a migration may have been waiting for that.
+   */
+  public boolean acknowledgeMigration(String node, long sentMs) {
+    return sentMs >= migrationTargetSinceMs.getOrDefault(node, Long.MAX_VALUE)
+        && readyTargets.add(node);
   }
 
   /** Requests a member's vote now, unless the given service instance is already a follower. */

@@ -23,6 +23,7 @@ import io.rulemaker.membership.status.InitialStatuses;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.scheduler.config.LossDetection;
+import java.util.Optional;
 
 /**
  * Handles the messages that a follower receives from its leader: it responds to heartbeats, keeps
@@ -88,6 +89,7 @@ final class LeaderMessageHandler {
     self.lease().use(new LossDetection(heartbeat.leaseMs()), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
+    watchdog.recordMigrationTargets(heartbeat);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
     if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {
       quorum.counter().recordAllMembersSeen();
@@ -100,7 +102,8 @@ final class LeaderMessageHandler {
             self.instance(),
             watchdog.promisedMs(),
             localPolicies.loaded().problem(),
-            disk.isRecovering()));
+            disk.isRecovering(),
+            watchdog.isMigrationTarget()));
     witness.poll();
     lagMonitor.compare(leader, heartbeat);
     if (departing) {
@@ -128,13 +131,12 @@ final class LeaderMessageHandler {
    * Handles an action, replication or other message from the leader.
    *
    * @param following the state of this member; null if it is not a follower
-   * @return whether the leader has acknowledged this node's leave request, so that the node may
-   *     exit
+   * @return the response to this node's leave request, after which the node may exit
    */
-  boolean handle(Follower following, String sender, Message message) {
+  Optional<MemberMessage.LeaveResponse> handle(Follower following, String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {
       rejectAction(message);
-      return false;
+      return Optional.empty();
     }
     long term = following.term();
     Invariant.check(
@@ -163,9 +165,9 @@ final class LeaderMessageHandler {
       }
       sendLeaveRequest(sender, term);
     } else if (message instanceof MemberMessage.LeaveResponse response && response.term() == term) {
-      return departing && response.instance().equals(self.instance());
+      return Optional.of(response).filter(it -> departing && it.instance().equals(self.instance()));
     }
-    return false;
+    return Optional.empty();
   }
 
   /**

@@ -173,7 +173,11 @@ public final class Member implements Participant {
 
   @Override
   public SelfFencing selfFencing(long nowMs) {
-    return new SelfFencing(member.watchdog().mode(), standing(nowMs), lossDetection());
+    return new SelfFencing(
+        member.watchdog().mode(),
+        standing(nowMs),
+        member.watchdog().isMigrationTarget(),
+        lossDetection());
   }
 
   private Standing standing(long nowMs) {

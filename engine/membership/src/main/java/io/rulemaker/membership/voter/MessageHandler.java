@@ -81,8 +81,10 @@ record MessageHandler(
     } else if (message instanceof MemberMessage.RegisterExecutor) {
       // The executor registered with a non-leader, so its member list is out of date.
       view.sendHello(List.of(sender));
-    } else if (leaderMessages.handle(state.follower(), sender, message)) {
-      stepDown.stopGracefully("");
+    } else {
+      leaderMessages
+          .handle(state.follower(), sender, message)
+          .ifPresent(response -> stepDown.stopGracefully(response.committed(), ""));
     }
   }
 

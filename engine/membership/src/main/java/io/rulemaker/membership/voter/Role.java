@@ -86,7 +86,7 @@ final class Role {
     if (leader != null && leader.fencings().isSelfFenced()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
-      stepDown.stopGracefully("");
+      stepDown.stopGracefully(leader.isLeaveCommitted(), "");
     }
   }
 
@@ -152,7 +152,7 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stepDown.stopGracefully(", but no leader confirmed the shutdown");
+          stepDown.stopGracefully(false, ", but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->
@@ -240,7 +240,7 @@ final class Role {
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
-      stepDown.stopGracefully(", and the leader was lost");
+      stepDown.stopGracefully(false, ", and the leader was lost");
     } else {
       campaigner.seekLeader();
     }

@@ -3,11 +3,13 @@ package io.rulemaker.membership.voter;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
+import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.election.ElectionTimer;
 
 /** Ends this member's leadership, or shuts the member down. */
@@ -16,6 +18,7 @@ final class StepDown {
   private final Outbox out;
   private final Quorum quorum;
   private final LocalActions localActions;
+  private final Watchdogs watchdog;
   private final ClientRequests requests;
   private final QuorumState state;
   private final ElectionTimer timer;
@@ -26,6 +29,7 @@ final class StepDown {
     this.out = member.out();
     this.quorum = member.quorum();
     this.localActions = member.localActions();
+    this.watchdog = member.watchdog();
     this.requests = member.requests();
     this.state = state;
     this.timer = timer;
@@ -67,12 +71,18 @@ final class StepDown {
     return quorum.wasSelfRemoved();
   }
 
-  /** Shuts down after the leader has released this node, and reports what it leaves running. */
-  void stopGracefully(String circumstance) {
-    stop(true, localActions.holdings().describeShutdown() + circumstance);
+  /**
+   * Shuts down after the leader has let this node leave, and reports what it leaves running.
+   *
+   * @param committed whether a quorum has stored what it leaves running
+   */
+  void stopGracefully(boolean committed, String circumstance) {
+    Holdings holdings = localActions.holdings();
+    boolean released = committed || (holdings.all().isEmpty() && !watchdog.isMigrationTarget());
+    stop(new MemberOutput.Leave(true, released, false, holdings.describeShutdown() + circumstance));
   }
 
-  /** Shuts down this member; {@code clean} means that no managed resources are running. */
+  /** Shuts down this member; {@code clean} means that no resources are running. */
   void stop(boolean clean, String reason) {
     stop(new MemberOutput.Leave(clean, reason));
   }

@@ -73,7 +73,8 @@ public final class LocalWorker implements AutoCloseable {
     createStateDirectory();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =
-        new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, this::clusterState));
+        new DeviceActions(
+            fenceAgents, clock, new SbdPrecondition(processes, () -> clusterState(current)));
     AgentRunner devices = new DeviceRunner(fenceAgents, actions, clock, timers);
     Path tools = config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath();
     AgentSettings settings =
@@ -174,12 +175,14 @@ public final class LocalWorker implements AutoCloseable {
     loop.offer(new MemberInput.LocalEvent(result));
   }
 
-  private CompletableFuture<SbdPrecondition.ClusterState> clusterState() {
+  private CompletableFuture<SbdPrecondition.ClusterState> clusterState(
+      CurrentConfiguration current) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     loop.ask(new Command.Query(), reply::complete);
     return reply
         .thenApply(state -> ((Reply.State) state).cib())
-        .thenApplyAsync(cib -> new SbdPrecondition.ClusterState(cib, Cibs.observe(cib)));
+        .thenApplyAsync(
+            cib -> new SbdPrecondition.ClusterState(cib, Cibs.observe(cib), current.holders()));
   }
 
   /** Rejects all further operations and cancels recurring ones. */

@@ -5,6 +5,7 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.alert.Alert;
@@ -92,6 +93,11 @@ public final class CurrentConfiguration {
   /** Returns whether the configuration counts a witness as a voter. */
   public synchronized boolean hasWitnessVote() {
     return Voters.of(cib, Set.of()).includesWitness();
+  }
+
+  /** Returns the {@link Holder#COMMITTED} holders; empty if no configuration is stored. */
+  public synchronized Set<Holder> holders() {
+    return cib == null ? Set.of() : Holder.read(cib, Holder.COMMITTED);
   }
 
   /** Returns the CIB's record of disabled policies. */

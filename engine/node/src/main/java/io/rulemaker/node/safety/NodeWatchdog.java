@@ -52,6 +52,7 @@ public final class NodeWatchdog {
   /** Whether the device is or was enabled, by this process or by the previous one. */
   private volatile boolean used;
 
+  private volatile boolean released;
   private long reportedMs;
 
   /**
@@ -232,8 +233,13 @@ public final class NodeWatchdog {
     feeder.fenced();
   }
 
+  /** Allows {@link #stop} to disarm the watchdog although resources may still be running. */
+  public void release() {
+    released = true;
+  }
+
   /** Stops feeding the watchdog because the service is exiting; see {@link WatchdogFeeder#stop}. */
   public void stop(boolean clean) {
-    feeder.stop(clean);
+    feeder.stop(clean, released);
   }
 }

@@ -104,14 +104,7 @@ class SbdLabTest {
 
   @Test
   void poisonPillResetsIsolatedNodeBeforeFailover() throws LabException {
-    startCluster();
-    for (String host : HOSTS) {
-      startDaemon(host);
-    }
-    enableFencing();
-    cluster.await(
-        "all nodes have reported their sbd daemons",
-        () -> lab.attempt("node2", "rulemaker", "fence", "check").succeeded());
+    startProtectedCluster();
     isolate("node1");
     cluster.await("db fails over", () -> runsDatabase("node2") || runsDatabase("node3"));
     assertFalse(runsDatabase("node1"));
@@ -161,6 +154,34 @@ class SbdLabTest {
     lab.attempt("node1", "sh", "-c", "pkill -STOP -x java; kill $(cat /run/rulemaker-sbd.pid)");
     Lab.pause(10_000); // Wait for the sbd msgwait timeout.
     assertFalse(exists("node1", "/run/first-boot"));
+  }
+
+  @Test
+  @Tag("long")
+  void poisonPillDoesNotFenceNodeThatLeftResourceRunning() throws LabException {
+    startProtectedCluster();
+    cluster.command("node2", "resource", "unmanage", "db");
+    lab.script("node1", "lab-service stop; kill $(cat /run/sbd.pid)");
+    cluster.await("node1 has left", () -> status("node2").contains("without stopping db"));
+    cluster.command("node2", "resource", "manage", "db", "--force");
+
+    String fencing = lab.script("node2", "rulemaker fence node node1 2>&1 || true");
+    Lab.pause(3_000);
+
+    assertTrue(runsDatabase("node1"));
+    assertFalse(runsDatabase("node2") || runsDatabase("node3"));
+    assertTrue(fencing.contains("it shut down with resources running"), fencing);
+  }
+
+  private void startProtectedCluster() throws LabException {
+    startCluster();
+    for (String host : HOSTS) {
+      startDaemon(host);
+    }
+    enableFencing();
+    cluster.await(
+        "all nodes have reported their sbd daemons",
+        () -> lab.attempt("node2", "rulemaker", "fence", "check").succeeded());
   }
 
   private void startCluster() throws LabException {

@@ -54,7 +54,8 @@ public record LeaderContext(
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
-    WatchdogPromises promises = new WatchdogPromises(member, term, committed, control);
+    WatchdogPromises promises =
+        new WatchdogPromises(member, term, committed, control, registry.guard());
     return new LeaderContext(
         member, start, committed, fencings, term, policies, publisher, control, registry, promises);
   }

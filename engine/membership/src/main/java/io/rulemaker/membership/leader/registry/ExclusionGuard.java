@@ -13,6 +13,7 @@ import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.core.Holdings;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,6 +178,11 @@ public final class ExclusionGuard {
         .filter(target -> request.is(Task.MIGRATE_TO) && Holdings.concernsService(request))
         .filter(target -> !target.equals(request.node()))
         .map(target -> Holder.connected(target, request.resource()));
+  }
+
+  /** Returns the instances that another node may have migrated to a node. */
+  Set<Holder> arrivals() {
+    return Collections.unmodifiableSet(arrivals);
   }
 
   /** Returns whether another node may have migrated an instance to a node. */

@@ -9,6 +9,7 @@ import io.rulemaker.membership.lease.Term;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
@@ -58,8 +59,11 @@ public final class LeaveRequestTracker {
   /**
    * Allows the leaving nodes to exit once the CIB no longer lists them, or immediately if the CIB
    * cannot be changed.
+   *
+   * @param isCommitted returns {@link MemberMessage.LeaveResponse#committed} for a node
    */
-  public void releaseUnlisted(boolean soleWriter, boolean replicationIdle) {
+  public void releaseUnlisted(
+      boolean soleWriter, boolean replicationIdle, Predicate<String> isCommitted) {
     boolean canWrite = term.quorate() && soleWriter;
     for (String node : List.copyOf(nodes)) {
       if (canWrite && (!replicationIdle || committed.activeNodes().contains(node))) {
@@ -69,7 +73,8 @@ public final class LeaveRequestTracker {
         canExit = true;
       } else {
         String instance = term.followers().instance(node);
-        out.send(node, new MemberMessage.LeaveResponse(term.number(), instance));
+        out.send(
+            node, new MemberMessage.LeaveResponse(term.number(), instance, isCommitted.test(node)));
       }
     }
   }

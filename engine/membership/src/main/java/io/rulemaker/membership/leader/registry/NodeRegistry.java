@@ -61,6 +61,7 @@ public final class NodeRegistry {
     List<Hold> own = member.localActions().holdings().all();
     guard.admit(self.name(), self.instance(), member.localReports().last(), own);
     start.votes().forEach(this::admit);
+    announceMigrationTargets();
   }
 
   public ExclusionGuard guard() {
@@ -92,6 +93,13 @@ public final class NodeRegistry {
     names.addAll(guard.nodes(Contact.AWAITED));
     names.removeIf(leaveRequests::has);
     return names;
+  }
+
+  /** Updates the targets of deferred and unfinished live migrations in the heartbeats. */
+  public void announceMigrationTargets() {
+    List<Holder> targets = new ArrayList<>(guard.arrivals());
+    targets.addAll(barrier.migrationTargets());
+    term.heartbeats().announceMigrationTargets(targets.stream().map(Holder::node).toList());
   }
 
   /** Returns the holders that the CIB must currently list in {@link Holder#COMMITTED}. */

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.Timers;
@@ -35,15 +36,23 @@ public final class WatchdogPromises {
   private final Term term;
   private final CommittedCib committed;
   private final LeaderController control;
+  private final ExclusionGuard guard;
 
   /** The members whose missing watchdog promise has already been reported to the operator. */
   private final Set<String> reportedMissing = new HashSet<>();
 
-  /** The latest promise of each member; unlike the status, this includes fenced members. */
+  /**
+   * The latest promise of each member, including fenced members. No other promise counts, because
+   * an inherited status may still contain one that was withdrawn.
+   */
   private final Map<String, WatchdogPromise> latest;
 
   public WatchdogPromises(
-      MemberContext member, Term term, CommittedCib committed, LeaderController control) {
+      MemberContext member,
+      Term term,
+      CommittedCib committed,
+      LeaderController control,
+      ExclusionGuard guard) {
     this.self = member.self();
     this.out = member.out();
     this.view = member.view();
@@ -52,6 +61,7 @@ public final class WatchdogPromises {
     this.term = term;
     this.committed = committed;
     this.control = control;
+    this.guard = guard;
     this.latest = WatchdogPromise.readAll(committed.cib());
   }
 
@@ -72,7 +82,22 @@ public final class WatchdogPromises {
 
   /** Returns how long to wait for a node's watchdog, in ms; 0 if it is not relied on. */
   public long waitMs(String node) {
-    return control.controller().watchdogMs(node, quorum.voters().areWitnessAnd(self.name(), node));
+    boolean witnessPair = quorum.voters().areWitnessAnd(self.name(), node);
+    return latest.containsKey(node) ? control.controller().watchdogMs(node, witnessPair) : 0;
+  }
+
+  /**
+   * Withdraws the promise of a member that shuts down without stopping all resources. It disarms
+   * its watchdog once that is committed, so a wait would prove nothing.
+   */
+  public void withdrawIfLeftRunning(String node) {
+    if (hasLeftRunning(node)) {
+      latest.remove(node);
+    }
+  }
+
+  private boolean hasLeftRunning(String node) {
+    return guard.contact(node) == Holder.Contact.LEFT;
   }
 
   /** Returns the promises that the next CIB must store, by node name. */
@@ -142,7 +167,9 @@ public final class WatchdogPromises {
   }
 
   private Optional<Event> recordPromise(String node, long deviceMs) {
-    if (!term.followers().isIntroduced(node) || term.guard().isLeaseInDoubt()) {
+    if (!term.followers().isIntroduced(node)
+        || term.guard().isLeaseInDoubt()
+        || hasLeftRunning(node)) {
       return Optional.empty();
     }
     if (deviceMs > 0 || !watchdog.isReliedUpon()) {
@@ -167,7 +194,9 @@ public final class WatchdogPromises {
     // Drop the promise while watchdog fencing is disabled, because the node may already have
     // disarmed its watchdog.
     Optional<WatchdogPromise> wanted =
-        control.controller().ignoresWatchdogs() ? Optional.empty() : promise;
+        control.controller().ignoresWatchdogs() || !latest.containsKey(node)
+            ? Optional.empty()
+            : promise;
     if (wanted.equals(control.controller().watchdogPromise(node))) {
       return Optional.empty();
     }

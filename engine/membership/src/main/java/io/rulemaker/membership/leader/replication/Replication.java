@@ -236,6 +236,16 @@ public final class Replication {
         && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
   }
 
+  /**
+   * Returns whether every future leader will see that a node has left, and what it left running.
+   */
+  public boolean isUnregistered(String node) {
+    return committed.isWrittenIn(term)
+        && idle()
+        && !committed.activeNodes().contains(node)
+        && records.areCommitted();
+  }
+
   /** Returns whether the committed CIB and any change in progress both list a holder. */
   public boolean isCommitted(Holder holder) {
     return Holder.read(committed.cib(), Holder.COMMITTED).contains(holder)
