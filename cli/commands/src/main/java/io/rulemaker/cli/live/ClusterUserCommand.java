@@ -55,7 +55,7 @@ public final class ClusterUserCommand extends ClusterChangeCommand {
     User user = User.make(name, granted, token);
     if (user.evadesAcls()) {
       throw INVALID_ARGUMENT.exception(
-          "Invalid name '%s' for a %s: ACLs do not apply to it. Choose another name.", name, role);
+          "Invalid user name '%s': ACLs do not apply to it. Choose another name.", name);
     }
     session.admin().apply(ConsoleChanges.addUser(name, user.account()), ChangeOptions.DEFAULT);
     session.output.show(Map.of("name", name, "role", granted.text(), "token", token), token);

@@ -60,9 +60,9 @@ public record User(String name, UserRole role, String hash) {
             .filter(user -> !user.evadesAcls());
   }
 
-  /** Returns whether this is a viewer or sender whose name would exempt it from ACLs. */
+  /** Returns whether the name would exempt this user from ACLs, which makes the user invalid. */
   public boolean evadesAcls() {
-    return role != UserRole.OPERATOR && AccessControl.isExempt(name);
+    return AccessControl.isExempt(name);
   }
 
   private static byte[] digest(String token) {

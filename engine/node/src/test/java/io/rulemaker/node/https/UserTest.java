@@ -23,10 +23,11 @@ class UserTest {
   }
 
   @Test
-  void viewerCannotHaveANameThatIsExemptFromAcls() {
+  void userCannotHaveANameThatIsExemptFromAcls() {
     for (String name : List.of("root", "hacluster")) {
-      assertTrue(User.of(name, User.make(name, UserRole.VIEWER, "token").account()).isEmpty());
-      assertTrue(User.of(name, User.make(name, UserRole.OPERATOR, "token").account()).isPresent());
+      for (UserRole role : UserRole.values()) {
+        assertTrue(User.of(name, User.make(name, role, "token").account()).isEmpty(), role::text);
+      }
     }
   }
 }
