@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.ScriptedCluster.Machine;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the leader's checks of integrations, which every configuration change passes. */
 class IntegrationChangesTest {
@@ -106,6 +109,39 @@ class IntegrationChangesTest {
     configure(Map.of("url", "https://ann:hunter2@new.example/{secret:path}"));
 
     assertEquals(Map.of("url", "https://new.example/"), parameters());
+  }
+
+  private void configureKafka(Map<String, String> parameters) {
+    Integration bus = new Integration("bus", Integration.Kind.KAFKA, false, parameters);
+    assertInstanceOf(Reply.Done.class, change("admin", bus::putInto));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ssl.truststore.certificates, {secret:other-ca}",
+    "ssl.truststore.type, PEM",
+    "ssl.endpoint.identification.algorithm, ''",
+    "security.protocol, SASL_PLAINTEXT",
+    "sasl.mechanism, PLAIN"
+  })
+  void changingKafkaTrustSettingDiscardsCredentials(String name, String value) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put("brokers", "localhost:9093");
+    settings.put("topic", "events");
+    settings.put("security.protocol", "SASL_SSL");
+    settings.put("sasl.mechanism", "SCRAM-SHA-512");
+    settings.put("sasl.jaas.config", "{secret:login}");
+    settings.put("ssl.truststore.certificates", "{secret:ca}");
+    configureKafka(settings);
+
+    settings.put(name, value);
+    configureKafka(settings);
+
+    Map<String, String> withoutLogin = new HashMap<>(settings);
+    withoutLogin.remove("sasl.jaas.config");
+    assertEquals(withoutLogin, parameters());
+    configureKafka(settings);
+    assertEquals(settings, parameters(), "the credentials can be set again");
   }
 
   @Test

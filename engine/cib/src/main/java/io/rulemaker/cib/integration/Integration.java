@@ -154,14 +154,19 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
 
   /** Parses an integration; empty if it has no ID or its kind is unknown to this version. */
   private static Optional<Integration> read(Element element) {
+    boolean receives = "true".equals(element.get("receives"));
+    return Kind.of(element.get("kind"))
+        .filter(kind -> element.id() != null)
+        .map(kind -> new Integration(element.id(), kind, receives, parametersOf(element)));
+  }
+
+  /** Returns the parameters of an {@code integration} element in a new, modifiable map. */
+  static Map<String, String> parametersOf(Element element) {
     Map<String, String> parameters = new LinkedHashMap<>();
     for (Element pair : element.children("nvpair")) {
       parameters.put(pair.get("name", ""), pair.get("value", ""));
     }
-    boolean receives = "true".equals(element.get("receives"));
-    return Kind.of(element.get("kind"))
-        .filter(kind -> element.id() != null)
-        .map(kind -> new Integration(element.id(), kind, receives, parameters));
+    return parameters;
   }
 
   /** Adds this integration to a configuration, replacing any integration with the same ID. */

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -11,7 +12,23 @@ import java.util.regex.Pattern;
 
 /** Keeps the credentials of an integration from being sent to another address. */
 public final class IntegrationCredentials {
-  private static final Set<String> ADDRESSES = Set.of("url", "server", "brokers");
+  private static final String TRUSTED_CERTIFICATES = "ssl.truststore.certificates";
+
+  /**
+   * The parameters that determine who can obtain the credentials. Kafka's trust settings count as
+   * part of the address, because weaker ones let another host pose as the broker.
+   */
+  private static final Set<String> ADDRESSES =
+      Set.of(
+          "url",
+          "server",
+          "brokers",
+          "security.protocol",
+          "sasl.mechanism",
+          "ssl.endpoint.identification.algorithm",
+          "ssl.truststore.type",
+          TRUSTED_CERTIFICATES);
+
   private static final Set<String> CREDENTIALS =
       Set.of("password", "token", "sasl.jaas.config", "ssl.key.password", "ssl.keystore.key");
 
@@ -36,8 +53,9 @@ public final class IntegrationCredentials {
             && !address(before).equals(address(integration))
             && discard(credentials(before), integration)) {
           warnings.add(
-              ("The address of integration '%s' has changed, so its credentials were discarded."
-                      + " Set them again with 'rulemaker integration add'.")
+              ("The address or trust settings of integration '%s' have changed, so its"
+                      + " credentials were discarded. Set them again with 'rulemaker integration"
+                      + " add'.")
                   .formatted(integration.id()));
         }
       }
@@ -45,9 +63,11 @@ public final class IntegrationCredentials {
     return warnings;
   }
 
-  private static List<String> address(Element integration) {
-    List<String> address = new ArrayList<>(List.of(integration.get("kind", "")));
-    values(integration, ADDRESSES).forEach(value -> address.add(withoutUser(value)));
+  private static Map<String, String> address(Element integration) {
+    Map<String, String> address = Integration.parametersOf(integration);
+    address.keySet().retainAll(ADDRESSES);
+    address.computeIfPresent("url", (name, url) -> withoutUser(url));
+    address.put("kind", integration.get("kind", ""));
     return address;
   }
 
@@ -65,6 +85,9 @@ public final class IntegrationCredentials {
   private static List<String> credentials(Element integration) {
     List<String> credentials = new ArrayList<>(values(integration, CREDENTIALS));
     for (Element pair : integration.children("nvpair")) {
+      if (TRUSTED_CERTIFICATES.equals(pair.get("name"))) {
+        continue; // They are never sent, and the client needs them to verify the broker.
+      }
       EMBEDDED
           .matcher(pair.get("value", ""))
           .results()
