@@ -359,6 +359,7 @@ public final class Controller {
     decisionDue = false;
     pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
+    cib.limitExecutorHealth(step.nowSeconds());
     boolean migrates = !pendingDecision.causes().equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
     Element input = migrates ? cib.element() : MigrationCycles.withoutMigration(cib.element());
     Decision result = decider.decide(new ClusterSnapshot(input, step.nowSeconds()));

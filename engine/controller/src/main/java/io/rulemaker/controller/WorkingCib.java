@@ -10,6 +10,7 @@ import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
+import io.rulemaker.scheduler.model.Options;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -326,6 +327,35 @@ final class WorkingCib {
         change.name(),
         change.value());
     statusChanged();
+  }
+
+  /**
+   * Resets the positive health attributes of executors to 0 in an opt-in cluster, where they would
+   * permit every resource on the executor (PL-9) and so disclose its parameters. This must precede
+   * each decision, because the options can change after an attribute was set.
+   */
+  void limitExecutorHealth(long nowSeconds) {
+    List<Element> reported =
+        StatusDocument.statesOf(cib).stream()
+            .filter(ExecutorNodes::isExecutor)
+            .flatMap(
+                state -> state.childrenOf("transient_attributes", "instance_attributes").stream())
+            .flatMap(set -> set.children("nvpair").stream())
+            .filter(pair -> pair.get("name", "").startsWith("#health"))
+            .toList();
+    if (reported.isEmpty()) {
+      return;
+    }
+    Options options = ClusterProperties.of(cib, nowSeconds).options();
+    if (options.symmetric || options.healthStrategy.equals("none")) {
+      return;
+    }
+    for (Element pair : reported) {
+      if (options.score(pair.get("value")).orElse(0) > 0) {
+        pair.set("value", "0");
+        statusChanged();
+      }
+    }
   }
 
   void setTicket(Event.TicketChanged change, long nowSeconds) {

@@ -10,6 +10,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -155,24 +156,66 @@ class ExecutorParametersTest {
     assertFalse(receivedPassword("db"));
   }
 
-  @Test
-  void badHealthDoesNotAdmitExecutorInOptInCluster() {
+  private void startOptInCluster() {
     start(BAN);
     cluster.setProperty("symmetric-cluster", "false");
-    setLocation("a", "INFINITY");
+    setLocation("a", "1");
+  }
+
+  private void enableHealth() {
     Machine member = cluster.machine("a");
     Element configuration = member.state().cib().child("configuration").copy();
-    configuration
-        .child("crm_config")
-        .child("cluster_property_set")
-        .addPair("health", "node-health-strategy", "migrate-on-red");
+    Element properties = configuration.child("crm_config").child("cluster_property_set");
+    properties.addPair("health", "node-health-strategy", "progressive");
+    properties.addPair("green", "node-health-green", "10");
     member.answer(new Command.ChangeConfiguration(null, configuration, "health", "the test"));
     cluster.settle();
+  }
+
+  private void assertHealthOnAllMembers(String expected) {
+    for (String member : List.of("a", "b", "c")) {
+      Element state =
+          StatusDocument.stateOf(cluster.machine(member).state().cib(), "x").orElseThrow();
+      assertEquals(
+          expected,
+          StatusDocument.transientAttribute(state, "instance_attributes", "#health-disk"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"red, red", "-5, -5", "green, 0", "100, 0", "INFINITY, 0", "value++, 0"})
+  void healthDoesNotAdmitExecutorInOptInCluster(String reported, String stored) {
+    startOptInCluster();
+    enableHealth();
     assertFalse(receivedPassword("db"));
 
-    setOwnAttribute("#health-disk", "red");
+    setOwnAttribute("#health-disk", reported);
 
     assertFalse(receivedPassword("db"));
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
+    assertHealthOnAllMembers(stored);
+  }
+
+  @Test
+  void healthReportedBeforeItCountsDoesNotAdmitExecutor() {
+    startOptInCluster();
+    setOwnAttribute("#health-disk", "100");
+    assertHealthOnAllMembers("100");
+
+    enableHealth();
+
+    assertFalse(receivedPassword("db"));
+    assertHealthOnAllMembers("0");
+  }
+
+  @Test
+  void executorKeepsPositiveHealthInSymmetricCluster() {
+    start(BAN);
+    enableHealth();
+
+    setOwnAttribute("#health-disk", "100");
+
+    assertHealthOnAllMembers("100");
   }
 
   /** Makes a node report the success of an operation that it has not run, with x as its target. */
