@@ -13,8 +13,10 @@ import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.config.LossDetection;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,11 +42,16 @@ final class BrokerOutages implements Watcher {
   /** The terms whose last heartbeat announced quorum. */
   private final Set<Long> quorateTerms = new HashSet<>();
 
+  /** The fencings under {@code no-quorum-policy=suicide} that have not taken effect yet. */
+  private final List<PendingFencing> pending = new ArrayList<>();
+
   private boolean onlyBrokersFail;
   private boolean fencesWithoutQuorum;
 
   /** Whether a machine lost the brokers for long enough to consider itself isolated. */
   private boolean outlastsTimeout;
+
+  private record PendingFencing(String target, long deadlineMs) {}
 
   BrokerOutages(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
@@ -72,10 +79,21 @@ final class BrokerOutages implements Watcher {
         cluster.pass(cluster.lossDetectionMs());
       }
       cluster.pass(2 * cluster.lossDetectionMs());
-      awaitConvergence.accept(() -> down.forEach(node -> cluster.boot(cluster.machine(node))));
+      Runnable restart = () -> down.forEach(node -> cluster.boot(cluster.machine(node)));
+      awaitConvergence.accept(restart);
+      // A node can rejoin before a slow device executes its request, which cannot be canceled.
+      while (isFencingPending()) {
+        cluster.pass(cluster.lossDetectionMs());
+        awaitConvergence.accept(restart);
+      }
       down.clear();
     }
     onlyBrokersFail = false;
+  }
+
+  private boolean isFencingPending() {
+    pending.removeIf(fencing -> fencing.deadlineMs() < cluster.time().nowMs());
+    return !pending.isEmpty();
   }
 
   /** Begins an outage of a random length, after which the machines reconnect one by one. */
@@ -110,13 +128,28 @@ final class BrokerOutages implements Watcher {
   @Override
   public void fencing(SimulatedService service, Effect.FenceNode action) {
     String target = action.request().target();
-    if (!onlyBrokersFail || action.request().unfences() || down.contains(target)) {
+    if (!onlyBrokersFail || action.request().unfences()) {
+      return;
+    }
+    if (fencesWithoutQuorum) {
+      pending.add(
+          new PendingFencing(target, cluster.time().nowMs() + action.request().timeoutMs()));
+    }
+    if (down.contains(target)) {
       return;
     }
     if (!fencesWithoutQuorum || quorateTerms.contains(action.term())) {
       throw new InvariantViolation(target + " was fenced although only the brokers had failed");
     }
     recordSelfFencing(target, true);
+  }
+
+  @Override
+  public void fenced(String node) {
+    pending.stream()
+        .filter(each -> each.target().equals(node))
+        .findFirst()
+        .ifPresent(pending::remove);
   }
 
   @Override
