@@ -56,7 +56,10 @@ record BackupRestoreDrill(
   }
 
   private boolean hasWitness() {
-    return cluster.witness() != null && cluster.machines().size() == 2;
+    return cluster.machines().size() == 2
+        && cluster.machines().stream()
+            .map(member -> member.disk().durable().cib())
+            .anyMatch(cib -> cib != null && CibQueries.property(cib, "witness") != null);
   }
 
   private void replaceAllDisks(MemberDocument document) {

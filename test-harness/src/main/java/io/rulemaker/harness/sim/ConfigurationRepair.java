@@ -9,6 +9,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.config.IgnoredQuorum;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,6 +50,9 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
   void apply(ConfigurationEdit edit) throws EditException {
     Element options = edit.result().getOrCreateChild("crm_config");
     for (String name : PROPERTIES) {
+      if (name.equals("witness") && IgnoredQuorum.isCombinedWithFencing(initial)) {
+        continue; // The leader tolerates this unsafe combination, but refuses to create it again.
+      }
       String value = CibQueries.property(initial, name);
       if (value != null || options.pair("cluster_property_set", name) != null) {
         edit.property(name, value);
