@@ -210,7 +210,16 @@ class WireFormatTest {
               9,
               List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
               List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
-              List.of(new RunPeriod("web", "web2", 9, 10, 11, 12, Timeline.ONGOING))),
+              List.of(
+                  new RunPeriod(
+                      "web",
+                      "web2",
+                      9,
+                      10,
+                      11,
+                      12,
+                      Timeline.ONGOING,
+                      List.of(new Timeline.Unobserved(13, 14))))),
           List.of());
 
   private static final Reply.Findings FINDINGS =

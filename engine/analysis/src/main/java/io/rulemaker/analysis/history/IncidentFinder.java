@@ -9,14 +9,15 @@ import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.controller.report.Timeline.Unobserved;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,8 +36,10 @@ public final class IncidentFinder {
   /** The interruptions that belong to no incident yet, longest first. */
   private final List<Interruption> interruptions = new ArrayList<>();
 
-  /** The interruptions in which the service was observed to be down. The others are unknown. */
-  private final Set<Interruption> outages = new HashSet<>();
+  /**
+   * The interruptions in which the service was observed to be down, each with the preceding run.
+   */
+  private final Map<Interruption, RunPeriod> outages = new HashMap<>();
 
   private final List<Draft> drafts = new ArrayList<>();
 
@@ -153,7 +156,7 @@ public final class IncidentFinder {
   /** Returns the long outages that were noticed within a period. */
   private List<Interruption> longOutages(long fromMs, long toMs) {
     return interruptions.stream()
-        .filter(each -> outages.contains(each) && each.durationMs() > QUIET_MS)
+        .filter(each -> outages.containsKey(each) && each.durationMs() > QUIET_MS)
         .filter(each -> each.noticedMs() >= fromMs && each.noticedMs() <= toMs)
         .toList();
   }
@@ -199,8 +202,39 @@ public final class IncidentFinder {
         new Interruption(last.service(), last.node(), to, last.toMs(), noticedMs, endMs);
     interruptions.add(found);
     if (last.downMs() <= endMs) {
-      outages.add(found);
+      outages.put(found, last);
     }
+  }
+
+  /** A part of an interruption, in which the service was either down or in an unknown state. */
+  private record Part(Interruption period, boolean down) {}
+
+  /** Divides an interruption, so that unobserved time does not count as downtime. */
+  private List<Part> partsOf(Interruption whole) {
+    RunPeriod run = outages.get(whole);
+    if (run == null) {
+      return List.of(new Part(whole, false));
+    }
+    List<Part> parts = new ArrayList<>();
+    Interruption rest = whole;
+    for (Unobserved gap : run.unobserved()) {
+      long fromMs = Math.max(gap.fromMs(), rest.noticedMs());
+      if (fromMs >= Math.min(gap.toMs(), whole.endMs())) {
+        continue;
+      }
+      if (run.downMs() <= fromMs) {
+        parts.add(new Part(rest.before(fromMs, Incident.UNOBSERVED), true));
+        rest = rest.after(fromMs);
+      }
+      if (gap.toMs() > whole.endMs()) {
+        parts.add(new Part(rest, false));
+        return parts;
+      }
+      parts.add(new Part(rest.before(gap.toMs(), Incident.FOUND_DOWN), false));
+      rest = rest.after(gap.toMs());
+    }
+    parts.add(new Part(rest, true));
+    return parts;
   }
 
   private Incident incident(Draft draft) {
@@ -210,7 +244,8 @@ public final class IncidentFinder {
     boolean ongoing = all.stream().anyMatch(Interruption::ongoing);
     boolean quorate = TimelineBuilder.hasQuorum(timeline.events());
     // Without quorum, this member cannot see whether another partition has recovered a service.
-    Predicate<Interruption> down = each -> outages.contains(each) && (quorate || !each.ongoing());
+    Predicate<Part> down = part -> part.down() && (quorate || !part.period().ongoing());
+    List<Part> parts = all.stream().flatMap(each -> partsOf(each).stream()).toList();
     return new Incident(
         Incident.idAt(causeMs),
         fromMs,
@@ -222,8 +257,8 @@ public final class IncidentFinder {
             .map(TimelineEvent::text)
             .distinct()
             .toList(),
-        all.stream().filter(down).toList(),
-        all.stream().filter(down.negate()).toList(),
+        parts.stream().filter(down).map(Part::period).toList(),
+        parts.stream().filter(down.negate()).map(Part::period).toList(),
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
         ongoing && !quorate ? TimelineBuilder.NO_QUORUM : "",

@@ -3,6 +3,7 @@ package io.rulemaker.analysis.history;
 import static io.rulemaker.controller.report.Timeline.ONGOING;
 
 import io.rulemaker.controller.report.Timeline.RunPeriod;
+import io.rulemaker.controller.report.Timeline.Unobserved;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ final class ServiceStates {
     long noticedMs = ONGOING;
     long downMs = ONGOING;
     long neededMs = ONGOING;
+    final List<Unobserved> unobserved = new ArrayList<>();
 
     /** When an operation last found the instance running. */
     long seenMs;
@@ -51,9 +53,37 @@ final class ServiceStates {
       this.seenMs = fromMs;
     }
 
+    /** Returns when the service was first seen down since the last unobserved period began. */
+    long downSinceMs() {
+      return unobserved.isEmpty() ? downMs : unobserved.get(unobserved.size() - 1).toMs();
+    }
+
+    void down(long atMs) {
+      downMs = Math.min(downMs, atMs);
+      if (atMs < downSinceMs()) {
+        long sinceMs = unobserved.remove(unobserved.size() - 1).fromMs();
+        unobserved.add(new Unobserved(sinceMs, Math.max(sinceMs, atMs)));
+      }
+    }
+
+    void unobservedSince(long sinceMs) {
+      if (downSinceMs() != ONGOING) {
+        unobserved.add(new Unobserved(Math.max(sinceMs, downSinceMs()), ONGOING));
+      } else if (unobserved.isEmpty() && noticedMs <= sinceMs) {
+        unobserved.add(new Unobserved(sinceMs, ONGOING));
+      }
+    }
+
     RunPeriod toPeriod() {
       return new RunPeriod(
-          instance.service(), instance.node(), fromMs, toMs, noticedMs, downMs, neededMs);
+          instance.service(),
+          instance.node(),
+          fromMs,
+          toMs,
+          noticedMs,
+          downMs,
+          neededMs,
+          unobserved);
     }
   }
 
@@ -157,6 +187,7 @@ final class ServiceStates {
     run.noticedMs = ONGOING;
     run.downMs = ONGOING;
     run.neededMs = ONGOING;
+    run.unobserved.clear();
     held(instance);
   }
 
@@ -213,16 +244,22 @@ final class ServiceStates {
 
   /** Records that a service runs on no node. */
   void down(String service, long atMs) {
-    runsOf(service)
-        .filter(run -> run.neededMs == ONGOING)
-        .forEach(run -> run.downMs = Math.min(run.downMs, atMs));
+    runsOf(service).filter(run -> run.neededMs == ONGOING).forEach(run -> run.down(atMs));
+  }
+
+  /** Records that each interrupted service may have recovered since the given time. */
+  void unobservedSince(long sinceMs) {
+    for (String service : services()) {
+      long lastMs = runsOf(service).mapToLong(run -> run.toMs).max().orElse(ONGOING);
+      runsOf(service)
+          .filter(run -> run.toMs == lastMs && run.toMs != ONGOING && run.neededMs == ONGOING)
+          .forEach(run -> run.unobservedSince(sinceMs));
+    }
   }
 
   /** Dates a known outage before a start, in case the clock of the starting node is behind. */
   void downBefore(String service, long startMs) {
-    runsOf(service)
-        .filter(run -> run.downMs != ONGOING)
-        .forEach(run -> run.downMs = Math.min(run.downMs, startMs));
+    runsOf(service).filter(run -> run.downSinceMs() != ONGOING).forEach(run -> run.down(startMs));
   }
 
   /** Reverts {@link #down} for the interruption that includes the given time. */
@@ -264,6 +301,7 @@ final class ServiceStates {
     run.noticedMs = saved.noticedMs();
     run.downMs = saved.downMs();
     run.neededMs = saved.neededMs();
+    run.unobserved.addAll(saved.unobserved());
     if (saved.toMs() == ONGOING) {
       held(instance);
     }

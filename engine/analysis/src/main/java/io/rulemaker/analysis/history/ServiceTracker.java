@@ -76,6 +76,7 @@ final class ServiceTracker {
    */
   void unobserved(long sinceMs, long untilMs, List<Holder> holders) {
     gapEndMs = untilMs;
+    states.unobservedSince(sinceMs);
     states.activeOn(node -> true).forEach(each -> states.unknown(each, sinceMs, ONGOING));
     absences.clear();
     unreported.clear();
@@ -114,6 +115,9 @@ final class ServiceTracker {
 
   /** Records whether the leader has quorum. If not, executors may follow another leader. */
   void quorum(long sinceMs, boolean now) {
+    if (quorate && !now) {
+      states.unobservedSince(sinceMs);
+    }
     quorate = now;
     if (quorate) {
       awaitingQuorum.forEach(states::resume);

@@ -433,7 +433,14 @@ public final class TimelineBuilder {
         .map(
             each ->
                 new RunPeriod(
-                    each.service(), each.from(), atMs, atMs, atMs, downMs, Timeline.ONGOING))
+                    each.service(),
+                    each.from(),
+                    atMs,
+                    atMs,
+                    atMs,
+                    downMs,
+                    Timeline.ONGOING,
+                    List.of()))
         .forEach(states::restore);
   }
 

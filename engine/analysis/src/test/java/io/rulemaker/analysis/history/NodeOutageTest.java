@@ -134,10 +134,11 @@ class NodeOutageTest extends TimelineScript {
     loss(60_000, "s1");
     fence(61_000, "s1");
     quorumLost(62_000, "s3");
-    assertEquals(web("s1", "", 59_000, 60_000, 62_000), unknown());
+    assertEquals(web("", "", 61_000, 61_000, 62_000), unknown());
 
     join(65_000, "s3");
-    assertEquals(web("s1", "", 59_000, 60_000, 65_000), outages());
+    assertEquals("s1 was lost: ONGOING: web down since 11:07:45.0Z", incidents().get(0).account());
+    assertEquals(4_000, unknown().get(0).durationMs());
   }
 
   @Test

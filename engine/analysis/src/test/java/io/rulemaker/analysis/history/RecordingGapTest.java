@@ -2,6 +2,7 @@ package io.rulemaker.analysis.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import java.util.List;
 import java.util.Map;
@@ -186,5 +187,63 @@ class RecordingGapTest extends TimelineScript {
 
     assertEquals(List.of(), outages());
     assertEquals(web("s1", "s1", 59_000, 60_000, 91_000), unknown());
+  }
+
+  /** The member loses power after the recovery, but before it saves the timeline again. */
+  @Test
+  void endsDowntimeAtCheckpointInWhichOutageIsStillOpen() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    fence(61_000, "s1");
+    builder.confirm(BEGIN_MS + 61_500);
+    Timeline saved = builder.checkpoint(BEGIN_MS);
+    operation(62_000, "start", "web", "s3", 0, 100);
+    restart(saved);
+    newLeader(90_000, holder("s2"));
+    joinWithHistory(90_000, 79_000);
+
+    assertEquals(
+        "s1 was lost: 1 service was down (1.0 s until noticed, then 1.5 s);"
+            + " 1 service was in an unknown state for 18.4 s",
+        incidents().get(0).account());
+  }
+
+  @Test
+  void excludesEachGapFromOutageThatIsObservedAgain() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    fence(61_000, "s1");
+    for (long atMs : List.of(80_000L, 100_000L)) {
+      restart(builder.checkpoint(BEGIN_MS));
+      newLeader(atMs);
+      join(atMs, "s2");
+      builder.confirm(BEGIN_MS + atMs + 2_000);
+    }
+    operation(103_000, "start", "web", "s2", 0, 100);
+
+    assertEquals(
+        List.of(
+            "web last confirmed running on s1 at 11:07:39.0Z, noticed at 11:07:40.0Z, observation interrupted at 11:07:41.0Z",
+            "web from 11:08:00.0Z, observation interrupted at 11:08:02.0Z",
+            "web from 11:08:20.0Z, running again on s2 at 11:08:23.0Z"),
+        outages().stream().map(Incident.Interruption::describe).toList());
+    assertEquals(
+        List.of(19_000L, 18_000L),
+        unknown().stream().map(Incident.Interruption::durationMs).toList());
+  }
+
+  @Test
+  void doesNotDateOutageBackToFailureBeforeGap() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    restart(builder.checkpoint(BEGIN_MS));
+    newLeader(80_000);
+    join(80_000, "s2");
+    operation(82_000, "start", "web", "s2", 0, 100);
+
+    assertEquals(
+        "s1 was lost: 1 service was down (0.0 s until noticed, then 2.0 s);"
+            + " 1 service was in an unknown state for 21.0 s",
+        incidents().get(0).account());
   }
 }

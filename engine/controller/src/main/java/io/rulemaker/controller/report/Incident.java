@@ -50,6 +50,12 @@ public record Incident(
   /** Marks an outage that had not ended when its incident became too large for one report. */
   public static final String CONTINUED = "continued in the next incident";
 
+  /** Marks an outage that had not ended when this member went down or lost its leader or quorum. */
+  public static final String UNOBSERVED = "observation interrupted";
+
+  /** Marks a period in an unknown state that is followed by an outage. */
+  public static final String FOUND_DOWN = "found down";
+
   public Incident {
     Require.present(id, "id");
     failures = Require.all(failures, "failures");
@@ -63,9 +69,11 @@ public record Incident(
    * A period during which a service was not confirmed running on any node. Times are in ms since
    * the Unix epoch.
    *
-   * @param from the node where it last ran
+   * @param from the node where it last ran; empty if this period continues another one, whose end
+   *     is then both {@code confirmedMs} and {@code noticedMs}
    * @param to the node where it ran again; empty if it has not yet; {@link #ON_REQUEST} if it is no
-   *     longer supposed to run; {@link #CONTINUED} if a later incident covers the rest
+   *     longer supposed to run; {@link #CONTINUED} if a later incident covers the rest; {@link
+   *     #UNOBSERVED} or {@link #FOUND_DOWN} if another period does
    * @param confirmedMs when it was last confirmed running
    * @param noticedMs when its failure was noticed, or its stop began
    * @param endMs when it was confirmed running again, or else the end of the period
@@ -87,17 +95,28 @@ public record Incident(
       String end =
           switch (to) {
             case "" -> "not seen running since";
-            case ON_REQUEST, CONTINUED -> to + " at " + time(endMs);
+            case ON_REQUEST, CONTINUED, UNOBSERVED, FOUND_DOWN -> to + " at " + time(endMs);
             default -> "running again on " + to + " at " + time(endMs);
           };
+      if (from.isEmpty()) {
+        return "%s from %s, %s".formatted(service, time(noticedMs), end);
+      }
       return "%s last confirmed running on %s at %s, noticed at %s, %s"
           .formatted(service, from, time(confirmedMs), time(noticedMs), end);
     }
 
+    /** Returns the part before a time, with the given value of {@code to}. */
+    public Interruption before(long atMs, String ending) {
+      return new Interruption(service, from, ending, confirmedMs, noticedMs, atMs);
+    }
+
+    /** Returns the part after a time. */
+    public Interruption after(long atMs) {
+      return new Interruption(service, "", to, atMs, atMs, endMs);
+    }
+
     private Interruption asContinued() {
-      return ongoing()
-          ? new Interruption(service, from, CONTINUED, confirmedMs, noticedMs, endMs)
-          : this;
+      return ongoing() ? before(endMs, CONTINUED) : this;
     }
   }
 

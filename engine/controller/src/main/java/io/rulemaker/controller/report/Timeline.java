@@ -89,6 +89,7 @@ public record Timeline(
    *     not. The time until the next period is an outage only if it includes this observation.
    * @param neededMs the time at which the service stopped being required; {@link #ONGOING} unless
    *     the service was stopped on request, deleted or made unmanaged
+   * @param unobserved the later periods that are excluded from that outage, in chronological order
    */
   public record RunPeriod(
       String service,
@@ -97,5 +98,19 @@ public record Timeline(
       long toMs,
       long noticedMs,
       long downMs,
-      long neededMs) {}
+      long neededMs,
+      List<Unobserved> unobserved) {
+    public RunPeriod {
+      unobserved = Require.copyOrEmpty(unobserved, "unobserved");
+    }
+  }
+
+  /**
+   * A period in which an interrupted service may have recovered without this member's knowledge.
+   *
+   * @param fromMs when the member stopped following a leader with quorum
+   * @param toMs when the service was next observed to run on no node; {@link #ONGOING} if it was
+   *     not
+   */
+  public record Unobserved(long fromMs, long toMs) {}
 }

@@ -72,8 +72,8 @@ function interruption({service, from, to, confirmedMs, noticedMs, endMs}, down, 
     h('span', {class: 'bar'}, h('i', {class: down ? 'minus' : '', style: {flexGrow: ms / longestMs}}),
       h('i', {class: 'rest', style: {flexGrow: 1 - ms / longestMs}})),
     h('span', {}, !down ? t('unknown') : to ? `${seconds(ms)} s` : t('stillDown')),
-    h('small', {}, `${from} → ${to || '–'}`),
-    h('small', {class: 'times'}, t('observed', time(confirmedMs), time(noticedMs), to ? time(endMs) : '–')));
+    h('small', {}, `${from || '–'} → ${to || '–'}`),
+    h('small', {class: 'times'}, t('observed', from ? time(confirmedMs) : '–', time(noticedMs), to ? time(endMs) : '–')));
 }
 
 /** Describes an incident, its outages and a suggested remedy. */

@@ -48,7 +48,7 @@ export class Timeline extends Component {
     const isolations = (replay?.steps ?? []).flatMap(step => step.timeline ?? []).filter(each => each.kind === 'isolation');
     const isolated = isolations.findLast(each => each.timeMs <= at)?.nodes ?? [];
     const nodes = [...new Set([
-      ...[...runPeriods, ...actions].map(each => each.node), ...isolations.flatMap(each => each.nodes),
+      ...[...runPeriods, ...actions].map(each => each.node).filter(Boolean), ...isolations.flatMap(each => each.nodes),
     ])].sort();
     const services = [...new Set(runPeriods.map(period => period.service))].sort();
     const time = clock(timeline.fromMs, replay?.startMs);
@@ -120,7 +120,7 @@ function gaps(runPeriods, end) {
     const toMs = Math.min(untilMs, last.neededMs);
     const ongoing = open && last.neededMs > end;
     if (toMs > last.toMs || (ongoing && toMs === last.toMs)) {
-      found.push({fromMs: last.toMs, toMs, down: last.downMs <= toMs, ongoing});
+      found.push(...gapParts(last, toMs, ongoing));
     }
   };
   for (const period of runPeriods.toSorted((a, b) => a.fromMs - b.fromMs)) {
@@ -129,6 +129,17 @@ function gaps(runPeriods, end) {
   }
   add(end, true);
   return found;
+}
+
+/** Divides the time after a run period, so that unobserved time is not shown as downtime. */
+function gapParts(last, toMs, ongoing) {
+  const unobserved = last.unobserved ?? [];
+  const bounds = unobserved.flatMap(each => [each.fromMs, each.toMs]).filter(ms => ms > last.toMs && ms < toMs);
+  return [last.toMs, ...new Set(bounds)].map((fromMs, i, starts) => {
+    const endMs = starts[i + 1] ?? toMs;
+    const down = last.downMs <= endMs && !unobserved.some(each => each.fromMs <= fromMs && fromMs < each.toMs);
+    return {fromMs, toMs: endMs, down, ongoing: ongoing && endMs === toMs};
+  });
 }
 
 /** An outage that has not ended has no duration, because the timeline merely stops. */
