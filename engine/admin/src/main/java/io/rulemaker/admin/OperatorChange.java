@@ -12,7 +12,10 @@ import io.rulemaker.cib.edit.ChangeReverter;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * A configuration change that an operator made, as opposed to an agent or the cluster itself.
@@ -22,13 +25,11 @@ import java.util.List;
  * @param what the description of the change
  */
 public record OperatorChange(String before, String after, String what) {
-  /** Ends the descriptions of the two changes of a restart, which cancel each other out. */
-  public static final String RESTART_STEP = " (part of a restart)";
-
   /** Finds the latest operator change. Fails if a gap in the member's history could hide it. */
   static OperatorChange last(LiveConnection connection) {
     CibVersion expected = CibVersion.of(connection.state().cib());
     Reply.StoredVersion change = null;
+    Set<String> restarted = new HashSet<>();
     for (Reply.StoredVersion stored : HistoryQueries.stored(connection)) {
       // Compare only the epoch, which also counts the changes that raise admin_epoch.
       if (!stored.version().endsWith("." + expected.epoch())) {
@@ -40,12 +41,25 @@ public record OperatorChange(String before, String after, String what) {
       if (change != null) {
         return new OperatorChange(stored.version(), change.version(), change.what());
       }
-      boolean skipped = Caller.isAutomatic(stored.origin()) || stored.what().endsWith(RESTART_STEP);
+      boolean skipped =
+          Caller.isAutomatic(stored.origin()) || isPartOfFinishedRestart(stored.what(), restarted);
       change = skipped ? null : stored;
       expected = new CibVersion(expected.adminEpoch(), expected.epoch() - 1, 0);
     }
     throw NOT_FOUND.exception(
         "This member has no earlier configuration version that an operator has changed.");
+  }
+
+  /**
+   * Pairs the steps of restarts, newest first. A stop without a start is still in effect.
+   *
+   * @param restarted the subjects of the later starts that are not paired yet; updated in place
+   */
+  private static boolean isPartOfFinishedRestart(String what, Set<String> restarted) {
+    Optional<String> started = RestartStep.START.subjectOf(what);
+    started.ifPresent(restarted::add);
+    return started.isPresent()
+        || RestartStep.STOP.subjectOf(what).map(restarted::remove).orElse(false);
   }
 
   /** Returns the configuration of a CIB without this change, but with all later changes. */

@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Changes to the state and placement of resources. Moves and bans create location constraints in
@@ -124,16 +125,17 @@ public final class ResourceChanges {
                 + " 'rulemaker resource restart %1$s'.",
             id, node, nodes);
       }
+      AtomicReference<String> owner = new AtomicReference<>();
       Map<String, String> replaced = new LinkedHashMap<>();
       try {
         context.editAndAwait(
             (edit, state) -> {
               Map<String, String> before = targetRoles(edit);
-              String owner = edit.request(id, TARGET_ROLE, "Stopped");
+              owner.set(edit.request(id, TARGET_ROLE, "Stopped"));
               before.entrySet().removeAll(targetRoles(edit).entrySet());
               replaced.clear();
               replaced.putAll(before);
-              return "Requested stop of " + owner + OperatorChange.RESTART_STEP;
+              return RestartStep.STOP.describe(owner.get());
             });
       } finally {
         // Restore the target roles even after a timeout, or the resource would stay stopped.
@@ -143,7 +145,7 @@ public final class ResourceChanges {
                 for (Map.Entry<String, String> role : replaced.entrySet()) {
                   edit.meta(role.getKey(), TARGET_ROLE, role.getValue());
                 }
-                return "Requested start of " + id + OperatorChange.RESTART_STEP;
+                return RestartStep.START.describe(owner.get());
               });
         }
       }

@@ -37,8 +37,7 @@ class UndoTest extends LiveConnectionTest {
 
   @Test
   void historyNamesInitialConfiguration() {
-    cluster.past.add(
-        new Reply.StoredVersion("0.0", "unknown", "unknown", "unknown", List.of(), null));
+    cluster.past.add(new Reply.StoredVersion("0.0", "unknown", "unknown", "unknown", List.of(), null));
 
     assertTrue(ok("configure", "history").endsWith("0.0  initial configuration of this member\n"));
   }
@@ -79,6 +78,24 @@ class UndoTest extends LiveConnectionTest {
     ok("configure", "undo");
     assertFalse(section("resources").contains("Stopped"));
     assertFalse(Cibs.properties(cluster.cib).containsKey("batch-limit"));
+  }
+
+  @Test
+  void undoRevertsStopOfUnfinishedRestart() {
+    cluster.carriesOut = true;
+    ok("property", "set", "batch-limit=1");
+    ok("resource", "restart", "web");
+    // Repeat only the stop, like a restart that is killed between its steps.
+    Reply.StoredVersion stop = cluster.past.get(1);
+    cluster.ask(
+        new Command.ChangeConfiguration(
+            null, stop.configuration().copy(), stop.what(), stop.origin()));
+    ok("resource", "restart", "st");
+
+    ok("configure", "undo");
+
+    assertEquals("1", Cibs.properties(cluster.cib).get("batch-limit"));
+    assertFalse(section("resources").contains("Stopped"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.OperatorChange;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.CibSchema;
@@ -179,15 +178,17 @@ final class Request {
    * that it never acts on an intermediate state.
    */
   void edit(List<Consumer<Element>> steps) {
-    edit(steps, "");
+    edit(
+        steps,
+        "crm_resource changed " + Objects.requireNonNullElse(options.resource, "constraints"));
   }
 
-  /** Applies one of the two edits of a restart, which {@code configure undo} skips. */
-  void editForRestart(Consumer<Element> step) {
-    edit(List.of(step), OperatorChange.RESTART_STEP);
+  /** Applies an edit with the given description in the configuration history. */
+  void edit(String description, Consumer<Element> step) {
+    edit(List.of(step), description);
   }
 
-  private void edit(List<Consumer<Element>> steps, String descriptionSuffix) {
+  private void edit(List<Consumer<Element>> steps, String description) {
     Optional<CibFile> file = call.file();
     if (file.isPresent()) {
       steps.forEach(step -> editFile(file.get(), step));
@@ -200,9 +201,7 @@ final class Request {
               && CibSchema.violation(state.cib()).isEmpty()) {
             throw failure(ExitStatus.CONFIG);
           }
-          return "crm_resource changed "
-              + Objects.requireNonNullElse(options.resource, "constraints")
-              + descriptionSuffix;
+          return description;
         };
     call.admin()
         .apply(context -> context.editAsStep(change), ChangeOptions.DEFAULT, call.warningPrinter());

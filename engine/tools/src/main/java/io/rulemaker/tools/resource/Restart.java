@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.ResourceChanges;
+import io.rulemaker.admin.RestartStep;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.change.Uninterruptible;
@@ -94,13 +95,16 @@ record Restart(Request request) {
       throw ExitStatus.EXISTS.exception(
           "Cannot restart %s on %s while '%s' exists", resource.id, node.name, id);
     }
-    request.editForRestart(
+    String subject = resource.id + " on " + node.name;
+    request.edit(
+        RestartStep.STOP.describe(subject),
         configuration ->
             new PlacementEdit(configuration).writeBan(resource.id, MoveTarget.on(node.name)));
     try {
       awaitActive(resource, node, false);
     } finally {
-      request.editForRestart(
+      request.edit(
+          RestartStep.START.describe(subject),
           configuration ->
               new PlacementEdit(configuration).deleteWhere(each -> each.id().equals(id)));
     }
