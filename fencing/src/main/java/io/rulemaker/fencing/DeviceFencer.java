@@ -230,9 +230,9 @@ public final class DeviceFencer {
         () ->
             answer.complete(
                 new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
-    String reason = "'" + request.target() + "' " + FencingResult.REJOINED;
+    String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
-        () -> answer.complete(new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG)));
+        () -> answer.complete(new FencingResult(Outcome.CANCELED, reason, FencingResult.WATCHDOG)));
     return answer;
   }
 }

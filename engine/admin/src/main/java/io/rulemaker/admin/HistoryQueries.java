@@ -34,6 +34,7 @@ public final class HistoryQueries {
    * A configuration change.
    *
    * @param version the resulting version, {@code ADMIN_EPOCH.EPOCH}
+   * @param written when it was made; null for a member's initial configuration
    * @param what the description of the change
    * @param origin the program and user that made the change
    */

@@ -234,10 +234,11 @@ final class ResultProcessor {
 
   private void fencingFailed(GraphAction action, FencingResult result, Step step) {
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
-    boolean deviceFound = result.outcome() == FencingResult.Outcome.FAILED;
+    boolean retryable =
+        result.outcome() == FencingResult.Outcome.FAILED || result.canceledByRejoin();
     String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
     String text = "fencing of " + action.node() + ended + result.reason();
-    if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
+    if (retryable && attempts < controller.settings().maxFencingAttempts()) {
       controller.transition().fail(action.id());
       controller.requestDecision(text);
     } else {

@@ -239,7 +239,8 @@ public sealed interface Reply extends Message {
    * A version of the configuration.
    *
    * @param version {@code A.E} ({@code admin_epoch} and {@code epoch})
-   * @param written when it was written, as recorded in the CIB
+   * @param written when it was written, as recorded in the CIB; null for a member's initial
+   *     configuration
    * @param origin the program and the user that made it
    * @param what a human-readable description of the change
    * @param policies the custom policies in this version
@@ -267,6 +268,7 @@ public sealed interface Reply extends Message {
    * @param deviceDigest a digest of the configuration of the devices that fenced the node; null if
    *     none did
    * @param instance the service instance that the devices fenced; null if unknown or none
+   * @param watchdogWait how the watchdog wait ended; null unless that determined the outcome
    */
   record Fencing(
       String target,
@@ -277,7 +279,16 @@ public sealed interface Reply extends Message {
       String detail,
       long tookMs,
       String deviceDigest,
-      String instance) {
+      String instance,
+      WatchdogWait watchdogWait) {
+    /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
+    public enum WatchdogWait {
+      /** The target is assumed to run no resources. */
+      ELAPSED,
+      /** The target rejoined. */
+      CANCELED
+    }
+
     public Fencing(
         String target,
         String action,
@@ -286,7 +297,7 @@ public sealed interface Reply extends Message {
         String outcome,
         String detail,
         long tookMs) {
-      this(target, action, origin, atMs, outcome, detail, tookMs, null, null);
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, null);
     }
 
     public Fencing {
@@ -295,7 +306,8 @@ public sealed interface Reply extends Message {
     }
 
     Fencing withoutDetail() {
-      return new Fencing(target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance);
+      return new Fencing(
+          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance, watchdogWait);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

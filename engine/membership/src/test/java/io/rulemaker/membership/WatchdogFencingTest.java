@@ -107,6 +107,7 @@ class WatchdogFencingTest {
 
     Reply.Fencing fencing = withDevice.machine("a").state().fencings().get(0);
     assertEquals("done", fencing.outcome());
+    assertEquals(Reply.Fencing.WatchdogWait.ELAPSED, fencing.watchdogWait());
     assertTrue(fencing.detail().contains("failure of device 'power'"), fencing.detail());
   }
 

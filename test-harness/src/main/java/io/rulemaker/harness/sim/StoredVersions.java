@@ -44,7 +44,7 @@ final class StoredVersions implements Watcher {
                 cib ->
                     new Reply.StoredVersion(
                         version(cib),
-                        cib.get(CibVersion.WRITTEN, "unknown"),
+                        cib.get(CibVersion.WRITTEN),
                         cib.get("update-client", "unknown"),
                         cib.get("update-reason", "unknown"),
                         List.of(),

@@ -30,7 +30,7 @@ public final class ConfigureHistory extends ClusterChangeCommand {
   }
 
   private static String line(HistoryQueries.Revision revision) {
-    if (revision.written().equals("unknown")) { // Every change by a leader has a timestamp.
+    if (revision.written() == null) {
       return revision.version() + "  initial configuration of this member";
     }
     return "%s  %s  %s (%s)"

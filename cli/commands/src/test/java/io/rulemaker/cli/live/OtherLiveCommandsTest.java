@@ -354,8 +354,30 @@ Fencing History:
         "assumed after the watchdog wait to be reset or to have stopped its resources;"
             + " no reboot was confirmed";
     String rejoined = "'n3' rejoined before the watchdog wait ended";
-    cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 0, "done", assumed, 0));
-    cluster.fencings.add(new Reply.Fencing("n3", "reboot", "n1", 0, "failed", rejoined, 0));
+    cluster.fencings.add(
+        new Reply.Fencing(
+            "n2",
+            "reboot",
+            "n1",
+            0,
+            "done",
+            assumed,
+            0,
+            null,
+            null,
+            Reply.Fencing.WatchdogWait.ELAPSED));
+    cluster.fencings.add(
+        new Reply.Fencing(
+            "n3",
+            "reboot",
+            "n1",
+            0,
+            "failed",
+            rejoined,
+            0,
+            null,
+            null,
+            Reply.Fencing.WatchdogWait.CANCELED));
     for (String text : List.of(ok("status"), ok("fence", "history"))) {
       assertTrue(text.contains("watchdog fencing of n2 successful: "), text);
       assertTrue(text.contains("watchdog fencing of n3 canceled: "), text);

@@ -115,9 +115,11 @@ class StatusHintsTest extends LiveConnectionTest {
     lostWithDeviceFor("n1 n2 n3");
     long now = System.currentTimeMillis();
     String digest = FencingDigest.of(cluster.cib);
-    cluster.fencings.add(new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null));
+    cluster.fencings.add(
+        new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null, null));
     assertTrue(ok("status").contains("n1 never"), output);
-    Reply.Fencing done = new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null);
+    Reply.Fencing done =
+        new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null, null);
     cluster.fencings.add(done);
     assertFalse(ok("status").contains("n1 never"), output);
     cluster.fencings.add(new Reply.Fencing("n1", "off", "n2", now, "failed", "", 0));
@@ -269,7 +271,7 @@ class StatusHintsTest extends LiveConnectionTest {
     String digest = FencingDigest.of(cluster.cib);
     long now = System.currentTimeMillis();
     cluster.fencings.add(
-        new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null));
+        new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null, null));
 
     assertTrue(ok("status").contains("Fencing of n1 " + detail + ". Repair the device"), output);
     assertTrue(output.contains("n1 never"), output);

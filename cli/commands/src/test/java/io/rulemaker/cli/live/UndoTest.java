@@ -37,7 +37,7 @@ class UndoTest extends LiveConnectionTest {
 
   @Test
   void historyNamesInitialConfiguration() {
-    cluster.past.add(new Reply.StoredVersion("0.0", "unknown", "unknown", "unknown", List.of(), null));
+    cluster.past.add(new Reply.StoredVersion("0.0", null, "unknown", "unknown", List.of(), null));
 
     assertTrue(ok("configure", "history").endsWith("0.0  initial configuration of this member\n"));
   }

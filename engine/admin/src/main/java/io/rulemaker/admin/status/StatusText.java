@@ -16,7 +16,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
-import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
@@ -372,17 +371,16 @@ public record StatusText(
     String when = "pending".equals(fencing.outcome()) ? "since" : "completed";
     String time = Dates.formatUtc(Instant.ofEpochMilli(fencing.atMs()));
     String detail = Objects.requireNonNullElse(fencing.detail(), "");
-    return "%s: origin=%s, %s='%s'"
-            .formatted(operation(fencing, detail), fencing.origin(), when, time)
+    return "%s: origin=%s, %s='%s'".formatted(operation(fencing), fencing.origin(), when, time)
         + (detail.isEmpty() ? "" : " (" + detail + ")");
   }
 
   /**
    * Names an operation and its outcome. A watchdog wait neither confirms nor rules out a reboot.
    */
-  private static String operation(Reply.Fencing fencing, String detail) {
-    boolean canceled = detail.endsWith(FencingResult.REJOINED);
-    boolean watchdog = canceled || detail.endsWith(FencingResult.WATCHDOG_ASSUMED);
+  private static String operation(Reply.Fencing fencing) {
+    boolean canceled = fencing.watchdogWait() == Reply.Fencing.WatchdogWait.CANCELED;
+    boolean watchdog = fencing.watchdogWait() != null;
     return "%s of %s %s"
         .formatted(
             watchdog ? "watchdog fencing" : fencing.action(),

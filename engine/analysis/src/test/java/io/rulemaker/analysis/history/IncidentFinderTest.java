@@ -177,7 +177,7 @@ class IncidentFinderTest extends TimelineScript {
   void reportsWhatIsKnownAfterAWatchdogWait() {
     webRunsOn("s1");
     loss(11_000, "s1");
-    watchdogWait(12_000, Outcome.FAILED, "'s1' rejoined before the watchdog wait ended");
+    watchdogWait(12_000, Outcome.CANCELED, "'s1' rejoined before the watchdog wait ended");
     watchdogWait(13_000, Outcome.DONE, "");
     assertEquals(
         List.of(

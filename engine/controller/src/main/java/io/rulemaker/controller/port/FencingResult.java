@@ -20,12 +20,9 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   public static final String DEVICE_FAILED = "fell back after the failure of device ";
 
   /** What is known about a node after its watchdog wait has elapsed. */
-  public static final String WATCHDOG_ASSUMED =
+  private static final String WATCHDOG_ASSUMED =
       "assumed after the watchdog wait to be reset or to have stopped its resources;"
           + " no reboot was confirmed";
-
-  /** The end of the reason that is reported when the target rejoins during its watchdog wait. */
-  public static final String REJOINED = "rejoined before the watchdog wait ended";
 
   public FencingResult {
     Require.present(outcome, "outcome");
@@ -44,6 +41,8 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     DONE,
     /** A device failed. The target's state is unknown. */
     FAILED,
+    /** The target rejoined during its watchdog wait, and was not fenced. */
+    CANCELED,
     /** No device can fence the target. Its state is unknown, and retrying will not help. */
     NO_DEVICE,
     /**
@@ -72,7 +71,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
 
   /** Returns whether the watchdog wait was canceled because the target rejoined. */
   public boolean canceledByRejoin() {
-    return byWatchdog() && reason.endsWith(REJOINED);
+    return outcome == Outcome.CANCELED;
   }
 
   /** Returns the reason for operators, which also states if success is only assumed. */

@@ -92,7 +92,15 @@ public final class FencingHistory {
             result.detail(),
             tookMs,
             byDevice && cib != null ? FencingDigest.of(cib) : null,
-            byDevice && !request.unfences() ? instance : null));
+            byDevice && !request.unfences() ? instance : null,
+            watchdogWaitOf(result)));
+  }
+
+  private static Fencing.WatchdogWait watchdogWaitOf(FencingResult result) {
+    if (result.canceledByRejoin()) {
+      return Fencing.WatchdogWait.CANCELED;
+    }
+    return result.succeeded() && result.byWatchdog() ? Fencing.WatchdogWait.ELAPSED : null;
   }
 
   /** Records a fencing that an earlier leader initiated. */

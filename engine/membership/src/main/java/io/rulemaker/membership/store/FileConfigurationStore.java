@@ -140,7 +140,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
               name,
               new Reply.StoredVersion(
                   name,
-                  cib.get(CibVersion.WRITTEN, "unknown"),
+                  cib.get(CibVersion.WRITTEN),
                   cib.get("update-client", "unknown"),
                   cib.get("update-reason", "unknown"),
                   ConfiguredPolicies.of(cib),

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
@@ -117,7 +118,11 @@ public final class HostReport {
       store.history(each.version()).forEach(full -> secrets.learn(full.configuration()));
       text.append(
           "%s  %s  %s (%s)%n"
-              .formatted(each.version(), each.written(), each.what(), each.origin()));
+              .formatted(
+                  each.version(),
+                  Objects.toString(each.written(), "unknown"),
+                  each.what(),
+                  each.origin()));
     }
     return text.toString();
   }
