@@ -91,6 +91,14 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
+  void doesNotReportHealthyWhileWitnessHasNoVote() {
+    newCluster();
+    enableWatchdogFencing();
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.NOT_A_VOTER);
+    assertFalse(ok("status").contains("Healthy"), output);
+  }
+
+  @Test
   void reportsHealthyOnlyIfNothingNeedsAttention() {
     newCluster();
     enableWatchdogFencing();

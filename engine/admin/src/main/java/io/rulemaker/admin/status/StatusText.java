@@ -228,6 +228,7 @@ public record StatusText(
         noProblems
             && state.settled()
             && state.links().stream().noneMatch(PeerLink::awaited)
+            && !new VotingText(state).lacksWitnessVote()
             && policies.undecided() == null
             && cluster.failedOperations.isEmpty()
             && simple(state, cluster).startsWith(HEALTHY_PREFIX);

@@ -1,14 +1,22 @@
 package io.rulemaker.admin.status;
 
+import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting.WitnessVerdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes the recovering members and the witness's vote for the {@code status} command. */
-record VotingText(Reply.State state) {
+/** Describes the recovering members and the witness's vote for {@code status} and the console. */
+public record VotingText(Reply.State state) {
+  /** Returns whether there is a witness whose vote this member cannot rely on. */
+  public boolean lacksWitnessVote() {
+    // By design, the witness has no vote while the number of members is odd.
+    boolean needed = Members.of(state.cib()).map(all -> all.names().size() % 2 == 0).orElse(true);
+    return needed && state.voting().witness() != null && verdict() != WitnessVerdict.WOULD_GRANT;
+  }
+
   /** Describes whether the connected witness would vote for this member. */
-  String witness() {
+  public String witness() {
     String refuses = "would NOT vote for " + state.node() + ": ";
     return switch (verdict()) {
       case WOULD_GRANT -> "has a vote, and would grant it to " + state.node();

@@ -8,6 +8,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.admin.status.VotingText;
 import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.controller.UnconfirmedChange;
@@ -80,11 +81,26 @@ final class ProblemList {
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
     addFor(links, WARNING, "link-down", "A redundant link is down");
+    witness();
     configuration();
     addIf(!state.settled() && state.leader() != null, INFO, "busy", "A transition is in progress");
     addIf(problems.isEmpty(), OK, "ok", "Healthy: no pending actions");
     problems.sort(Comparator.comparing(Problem::severity));
     return problems;
+  }
+
+  private void witness() {
+    List<String> unreachable =
+        state.links().stream()
+            .filter(link -> link.node().equals(PeerLink.WITNESS) && link.awaited())
+            .map(link -> link.address() + ": " + link.obstacle())
+            .toList();
+    addFor(unreachable, WARNING, "witness-down", "The witness is unreachable");
+    VotingText voting = new VotingText(state);
+    if (unreachable.isEmpty() && voting.lacksWitnessVote()) {
+      List<String> reason = List.of("the witness " + voting.witness());
+      addFor(reason, WARNING, "witness-no-vote", "The witness vote is unavailable");
+    }
   }
 
   private void configuration() {
