@@ -155,7 +155,7 @@ public final class EventLogger {
         || command instanceof Command.GetRecording
         || command instanceof Command.GetWatchdog
         || command instanceof Command.GetIncidents)) {
-      LOG.info("Command requested{}: {}", by, command);
+      LOG.info("Command requested{}: {}", by, CommandText.of(command));
     }
   }
 }
