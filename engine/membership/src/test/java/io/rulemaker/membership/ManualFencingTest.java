@@ -7,6 +7,17 @@ import org.junit.jupiter.api.Test;
 /** Tests fencing that an operator requests. */
 class ManualFencingTest {
   @Test
+  void historyNamesTheDevice() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+
+    cluster.machine("a").answer(new Command.FenceNow("c", "off"));
+    cluster.settle();
+
+    assertEquals(
+        "performed by device 'power'", cluster.machine("b").state().fencings().get(0).detail());
+  }
+
+  @Test
   void usesTheConfiguredFencingTimeout() {
     String timeout = "<nvpair id='t' name='stonith-timeout' value='120s'/>";
     String cib =

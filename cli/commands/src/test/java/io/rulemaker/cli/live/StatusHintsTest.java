@@ -281,7 +281,7 @@ class StatusHintsTest extends LiveConnectionTest {
     cluster.fencings.add(
         new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null, null));
 
-    assertTrue(ok("status").contains("Fencing of n1 " + detail + ". Repair the device"), output);
+    assertTrue(ok("status").contains("Fencing of n1 " + detail + ". Repair the failed"), output);
     assertTrue(output.contains("n1 never"), output);
   }
 

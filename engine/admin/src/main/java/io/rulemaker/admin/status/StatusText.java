@@ -210,7 +210,7 @@ public record StatusText(
     return last.values().stream()
         .map(
             fencing ->
-                "Fencing of %s %s. Repair the device and run 'rulemaker fence check'."
+                "Fencing of %s %s. Repair the failed device and run 'rulemaker fence check'."
                     .formatted(fencing.target(), fencing.detail()))
         .toList();
   }

@@ -82,6 +82,10 @@ public final class FencingHistory {
       String instance) {
     Element cib = proposed != null ? proposed : disk.latest().cib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
+    String detail =
+        byDevice
+            ? append(result.detail(), "performed by device '" + result.device() + "'")
+            : result.detail();
     add(
         new Fencing(
             request.target(),
@@ -89,7 +93,7 @@ public final class FencingHistory {
             origin,
             self.wallMs(),
             result.succeeded() ? "done" : "failed",
-            result.detail(),
+            detail,
             tookMs,
             byDevice && cib != null ? FencingDigest.of(cib) : null,
             byDevice && !request.unfences() ? instance : null,
@@ -106,6 +110,10 @@ public final class FencingHistory {
   /** Records a fencing that an earlier leader initiated. */
   public void recordInherited(FencingFinished event) {
     add(event.request(), EARLIER_LEADER, event.result(), 0, null, null);
+  }
+
+  private static String append(String detail, String addition) {
+    return detail.isEmpty() ? addition : detail + "; " + addition;
   }
 
   void confirmed(String target) {
