@@ -49,6 +49,9 @@ public final class FencingChanges {
       String description = "Fenced " + node + " (" + effective + ")";
       Predicate<Reply.Fencing> recent =
           entry -> entry.target().equals(node) && !state.fencings().contains(entry);
+      if (!context.options().dryRun()) {
+        context.note("Fencing " + node + " (" + effective + "): waiting for the result");
+      }
       Reply reply;
       try {
         reply = context.connection().ask(new Command.FenceNow(node, effective, tag));
@@ -68,6 +71,8 @@ public final class FencingChanges {
         return;
       }
       if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
+        context.note(
+            node + " was the leader: waiting for a new leader, which may repeat the fencing");
         awaitNewLeader(context, node, recent);
         context.completed(description);
       } else {

@@ -1,7 +1,9 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests fencing that an operator requests. */
@@ -15,6 +17,22 @@ class ManualFencingTest {
 
     assertEquals(
         "performed by device 'power'", cluster.machine("b").state().fencings().get(0).detail());
+  }
+
+  @Test
+  void historyExplainsWhyNewLeaderRepeatsTheFencing() {
+    ScriptedCluster cluster = WatchdogClusters.twoWithWitness("a");
+    cluster.startAll();
+    cluster.run(20_000);
+
+    cluster.machine("b").answer(new Command.FenceNow("a", "reboot"));
+    cluster.run(60_000);
+
+    List<Reply.Fencing> history = cluster.machine("b").state().fencings();
+    assertEquals(
+        List.of("a previous leader", "the cluster"),
+        history.stream().map(Reply.Fencing::origin).toList());
+    assertTrue(history.get(0).detail().contains("the new leader repeats it"), history.toString());
   }
 
   @Test

@@ -251,7 +251,13 @@ Fencing History:
               cluster.fencings.add(
                   new Reply.Fencing("n2", "reboot", "n1", 1, outcome, "no power switch", 1));
       if (outcome.equals("done")) {
-        assertEquals("Fenced n2 (reboot)\n", ok("fence", "node", "n2"));
+        assertEquals(
+            """
+            Fencing n2 (reboot): waiting for the result
+            n2 was the leader: waiting for a new leader, which may repeat the fencing
+            Fenced n2 (reboot)
+            """,
+            ok("fence", "node", "n2"));
       } else {
         assertTrue(refused(75, "fence", "node", "n2").contains("no power switch"));
       }

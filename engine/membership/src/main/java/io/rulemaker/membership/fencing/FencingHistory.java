@@ -112,6 +112,18 @@ public final class FencingHistory {
     add(event.request(), EARLIER_LEADER, event.result(), 0, null, null);
   }
 
+  /**
+   * Records a successful fencing of an earlier leader that this leader cannot rely on. The entry
+   * explains why a second fencing may follow.
+   */
+  public void recordUnaccepted(FencingFinished event) {
+    FencingResult result = event.result();
+    String reason =
+        append(result.reason(), "the leader changed, so the new leader repeats it if necessary");
+    FencingResult explained = new FencingResult(result.outcome(), reason, result.device());
+    add(event.request(), EARLIER_LEADER, explained, 0, null, null);
+  }
+
   private static String append(String detail, String addition) {
     return detail.isEmpty() ? addition : detail + "; " + addition;
   }

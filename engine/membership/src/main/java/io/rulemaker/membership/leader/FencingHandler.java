@@ -71,7 +71,16 @@ final class FencingHandler {
    * leader.
    */
   boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
-    fencings.history().recordInherited(event);
+    boolean valid = isInheritedResultValid(event, targetInstance);
+    if (valid) {
+      fencings.history().recordInherited(event);
+    } else {
+      fencings.history().recordUnaccepted(event);
+    }
+    return valid;
+  }
+
+  private boolean isInheritedResultValid(FencingFinished event, String targetInstance) {
     if (!event.confirmsTargetDown()) {
       return true;
     }
