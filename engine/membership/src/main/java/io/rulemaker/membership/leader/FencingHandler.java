@@ -74,7 +74,9 @@ final class FencingHandler {
     boolean valid = isInheritedResultValid(event, targetInstance);
     if (valid) {
       fencings.history().recordInherited(event);
-    } else {
+    } else if (!event.result().byWatchdog()
+        || !fencings.targets().contains(event.request().target())) {
+      // An inherited wait must not appear as a success while this leader is repeating it.
       fencings.history().recordUnaccepted(event);
     }
     return valid;
