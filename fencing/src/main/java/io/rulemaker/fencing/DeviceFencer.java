@@ -129,7 +129,8 @@ public final class DeviceFencer {
       levels.forEach(level -> attempts.add(prepareAttempt(configured, level, skipped, request)));
     }
     boolean onTarget = configured.isLocal(request.target());
-    CompletableFuture<FencingResult> result = completedFuture(noDeviceResult(request));
+    CompletableFuture<FencingResult> result =
+        completedFuture(noDeviceResult(request, !configured.devices().isEmpty()));
     for (CompletableFuture<FencingAttempt> next : attempts) {
       result =
           result.thenCompose(
@@ -209,9 +210,13 @@ public final class DeviceFencer {
         : new FencingResult(result.outcome(), result.reason(), result.device(), before.remaining());
   }
 
-  private static FencingResult noDeviceResult(FencingRequest request) {
+  private static FencingResult noDeviceResult(FencingRequest request, boolean hasDevices) {
     String reason = "no fence device can fence '" + request.target() + "'";
-    String remedy = "check pcmk_host_list and pcmk_host_map of the stonith resources";
+    String remedy =
+        hasDevices
+            ? "check pcmk_host_list and pcmk_host_map of the stonith resources"
+            : "none is available, and watchdog fencing is disabled, suspended by maintenance mode,"
+                + " or not armed on that node";
     return new FencingResult(Outcome.NO_DEVICE, reason + "; " + remedy, null);
   }
 

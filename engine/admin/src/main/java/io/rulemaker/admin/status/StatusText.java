@@ -190,7 +190,8 @@ public record StatusText(
         hints.add(
             ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. %2$s"
                     + " and run 'rulemaker fence node %1$s'. If you have verified that the host is"
-                    + " powered off, run 'rulemaker fence confirm %1$s --force' instead.")
+                    + " powered off, run 'rulemaker fence confirm %1$s --force' instead. If only its"
+                    + " service is stopped, start it.")
                 .formatted(node.name, repair));
       }
     }
