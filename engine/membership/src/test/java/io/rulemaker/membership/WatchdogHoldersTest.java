@@ -151,6 +151,18 @@ class WatchdogHoldersTest {
     assertTrue(cluster.virtual.machine("c").isOn());
   }
 
+  @Test
+  void formerMigrationTargetThatStopsItsResourcesInTimeIsNotReset() {
+    start("b", MIGRATABLE);
+    configure("c", MIGRATABLE);
+
+    isolate("c");
+    cluster.run(60_000);
+
+    assertTrue(cluster.virtual.machine("c").isOn());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
+  }
+
   private void assertFailedOverFrom(String node) {
     assertFalse(cluster.virtual.machine(node).isOn(), node + " was not reset");
     assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
