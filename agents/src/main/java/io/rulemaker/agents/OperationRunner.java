@@ -194,7 +194,7 @@ public final class OperationRunner {
       outbox.add(() -> locked(() -> whenDone.accept(action, absent)));
       return;
     }
-    boolean starts = requested.is(Task.START);
+    boolean starts = StartedResources.startsInstance(requested);
     if (requested.agent().isRemoteConnection()) {
       outbox.add(() -> locked(() -> whenDone.accept(action, withoutConnection(requested))));
       return;

@@ -133,9 +133,14 @@ final class StartedResources {
     return requested.with(known.agent(), parameters, meta);
   }
 
+  /** Returns whether an operation starts an instance here, and so replaces the recorded start. */
+  static boolean startsInstance(OperationRequest request) {
+    return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
+  }
+
   /** Records a start before the agent is called, because even a failed start may have effects. */
   void recordBegin(OperationRequest request) {
-    if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
+    if (startsInstance(request)) {
       if (!started.containsKey(request.resource())) {
         firstStarts.add(request.resource());
       }

@@ -172,6 +172,14 @@ class StartedResourcesTest {
   }
 
   @Test
+  void incomingMigrationDoesNotOrphanInstanceStartedWithOtherParameters() {
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("migrate_from", ADDRESS, ip(2));
+    dispatch("stop", ADDRESS, ip(2));
+    assertEquals(Set.of(), up);
+  }
+
+  @Test
   void probeFindsInstanceStartedWithOtherParameters() {
     dispatch("start", ADDRESS, ip(1));
     OperationFinished found = dispatch("monitor", OTHER, ip(2));
