@@ -98,8 +98,8 @@ public record Holder(String node, Contact contact, String resource, boolean prom
                   + confirm;
           case LEFT ->
               "%1$s shut down without stopping %2$s, which is not activated elsewhere. Start"
-                  + " Rulemaker on %1$s, run 'rulemaker fence node %1$s' (not with watchdogs or SBD),"
-                  + " or "
+                  + " Rulemaker on %1$s, run 'rulemaker fence node %1$s' (not with watchdogs or"
+                  + " SBD), or "
                   + confirm;
         };
     return text.formatted(node, resource);

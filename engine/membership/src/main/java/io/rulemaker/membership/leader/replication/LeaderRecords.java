@@ -84,6 +84,15 @@ final class LeaderRecords {
         && policies.known().equals(PolicyRecord.of(committed.cib()));
   }
 
+  /** Returns whether the committed CIB has a leaving node's holders, and no withdrawn promise. */
+  boolean isLeaveCommitted(String node) {
+    Set<Holder> stored = Holder.read(committed.cib(), Holder.COMMITTED);
+    return keepsStoredPromise(node)
+        && registry.holdersToCommit().stream()
+            .filter(holder -> holder.node().equals(node))
+            .allMatch(stored::contains);
+  }
+
   /**
    * Returns whether the committed CIB lists a service instance as a holder of ticket grants that
    * this leader has revoked as expired.

@@ -241,9 +241,9 @@ public final class Replication {
    */
   public boolean isUnregistered(String node) {
     return committed.isWrittenIn(term)
-        && idle()
         && !committed.activeNodes().contains(node)
-        && records.areCommitted();
+        && (inProgress == null || !PossiblyActiveNodes.of(inProgress.cib).contains(node))
+        && records.isLeaveCommitted(node);
   }
 
   /** Returns whether the committed CIB and any change in progress both list a holder. */
