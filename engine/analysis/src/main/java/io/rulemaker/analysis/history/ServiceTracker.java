@@ -216,8 +216,10 @@ final class ServiceTracker {
     if (absence != null && fromMs <= absence.noticedMs()) {
       absent(request.node(), absence.cause(), absence.contactMs(), absence.noticedMs());
     }
-    detectOutage(service.service(), toMs);
-    detectOutage(promoted.service(), toMs);
+    // If the operation ended during a gap, other instances may still have been running then.
+    long knownMs = Math.max(toMs, gapEndMs);
+    detectOutage(service.service(), knownMs);
+    detectOutage(promoted.service(), knownMs);
   }
 
   /**

@@ -116,6 +116,18 @@ class RecordingGapTest extends TimelineScript {
     assertEquals(List.of(), incidents());
   }
 
+  /** The instance on s1 may have run until the end of the gap. */
+  @Test
+  void doesNotDateOutageBackToStopDuringGap() {
+    webRunsOn("s1", "s2");
+    newLeader(60_000, holder("s2"));
+    delayedStop(60_000, "s2", 30_000);
+
+    assertEquals(
+        List.of(BEGIN_MS + 60_000, BEGIN_MS + 60_000),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::downMs).toList());
+  }
+
   @Test
   void reportsOutageAfterShutdownOfLeaderOnlyIfItStoppedService() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s1")));

@@ -80,6 +80,18 @@ abstract class TimelineScript {
       int rc,
       long tookMs,
       Map<String, String> meta) {
+    OperationResult result =
+        new OperationResult(rc, ExecutionStatus.DONE, rc == 0 ? "" : "disk full", "", tookMs);
+    report(atMs, task, resource, node, meta, result);
+  }
+
+  private void report(
+      long atMs,
+      String task,
+      String resource,
+      String node,
+      Map<String, String> meta,
+      OperationResult result) {
     long intervalMs = task.equals("monitor") ? 10_000 : 0;
     builder.take(
         BEGIN_MS + atMs,
@@ -96,7 +108,13 @@ abstract class TimelineScript {
                 meta,
                 20_000,
                 0),
-            new OperationResult(rc, ExecutionStatus.DONE, rc == 0 ? "" : "disk full", "", tookMs)));
+            result));
+  }
+
+  /** Reports that web was stopped at an earlier time. */
+  void delayedStop(long atMs, String node, long endedMs) {
+    report(
+        atMs, "stop", "web", node, Map.of(), OperationResult.done(0).endedAt(BEGIN_MS + endedMs));
   }
 
   /** Reports that an instance of web, as a clone, has started. */
