@@ -159,7 +159,8 @@ final class DowntimeChecker {
   /** Checks that the service of a reported outage was down, and still is if that is reported. */
   private void checkNotInvented(Interruption outage) {
     long fromMs = (outage.ongoing() ? outage.endMs() : outage.confirmedMs()) - toleranceMs();
-    long toMs = outage.endMs() + skewMs;
+    // The last observation is part of the outage, which may have begun in the same millisecond.
+    long toMs = outage.endMs() + skewMs + (outage.to().equals(Incident.UNOBSERVED) ? 1 : 0);
     // Without fencing, the cluster recovers a service that may still be running on a lost node.
     String node = fencing || outage.ongoing() ? null : outage.to();
     if (truth.totalMs(outage.service(), node, UP, fromMs, toMs) == toMs - fromMs) {
