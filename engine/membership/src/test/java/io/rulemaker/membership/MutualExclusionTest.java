@@ -646,6 +646,20 @@ class MutualExclusionTest {
   }
 
   @Test
+  void deletedCloneIsStoppedAlthoughItsHistoryHasOnlyNotifications() {
+    String clone = DB + "clone dbs db meta notify=true\n";
+    start(clone);
+    cluster.stopMs = 15_000;
+    configure(clone + "location away dbs -inf: c\n");
+    cluster.stopMs = 10;
+
+    cluster.machine("a").ask(new Command.SubmitEvent(new Event.HistoryCleared("db", null, false)));
+    configure("");
+
+    assertRunsOn();
+  }
+
+  @Test
   void newLeaderWaitsForStopInProgressInsteadOfDemotingAgain() {
     start(PROMOTED_ON_C);
     cluster.stopMs = 15_000;

@@ -106,9 +106,12 @@ public final class Holdings {
 
   /** Returns whether a node's holdings show the state of an instance once it has this result. */
   public static boolean determinesState(OperationFinished done) {
-    OperationRequest request = done.request();
-    return hasRun(done.result())
-        && (request.type().isActivating() || request.is(Task.STOP) || request.probes());
+    return hasRun(done.result()) && determinesState(done.request());
+  }
+
+  /** Returns whether the result of an operation will show the state of its instance. */
+  public static boolean determinesState(OperationRequest request) {
+    return request.type().isActivating() || request.is(Task.STOP) || request.probes();
   }
 
   /** Returns whether an operation was attempted, successfully or not. */

@@ -12,6 +12,7 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Hold;
+import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -90,7 +91,7 @@ final class HolderResolver {
     Holder holder = Holder.connected(request.node(), request.resource());
     // The result of the action shows the state of the instance, unless the action is refused.
     if (overlooked.containsKey(holder)
-        && !request.is(Task.NOTIFY)
+        && Holdings.determinesState(request)
         && dispatcher.obstacles(action).isEmpty()) {
       overlooked.remove(holder);
     }
