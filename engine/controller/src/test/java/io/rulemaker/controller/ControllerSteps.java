@@ -131,4 +131,14 @@ abstract class ControllerSteps {
   static OperationResult refused() {
     return OperationResult.failed(1, ExecutionStatus.INVALID, "a newer leader has taken over");
   }
+
+  List<String> nodesWithMonitor() {
+    List<String> nodes = new ArrayList<>();
+    for (Element state : controller.cib().child("status").children("node_state")) {
+      if (CibWriter.write(state).contains("db_monitor_10000")) {
+        nodes.add(state.get("uname"));
+      }
+    }
+    return nodes;
+  }
 }

@@ -1,0 +1,116 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests mutual exclusion when a fault interrupts a live migration. */
+class InterruptedMigrationTest extends MutualExclusionSteps {
+  private static String migratableOn(String node) {
+    return "primitive db Dummy meta allow-migrate=true\nlocation home db 100: " + node + "\n";
+  }
+
+  /** Migrates db from the leader a, and injects a fault when the given task reaches its node. */
+  private void interruptMigration(String configuration, Task task, Runnable fault) {
+    assertEquals("a", cluster.machine("b").state().leader());
+    cluster.virtual.watch(
+        new Watcher() {
+          private boolean injected;
+
+          @Override
+          public void ordered(String instance, PerformOperation action) {
+            if (action.request().is(task) && !injected) {
+              injected = true;
+              fault.run();
+            }
+          }
+        });
+    Element change = parse(configuration).child("configuration");
+    cluster.machine("a").ask(new Command.ChangeConfiguration(null, change, "t", "test"));
+    cluster.run(5_000);
+  }
+
+  @Test
+  void nextLeaderKnowsTargetOfMigrationWithoutItsSource() {
+    start(migratableOn("a"));
+    List<Holder> committed = new ArrayList<>();
+    interruptMigration(
+        migratableOn("c"),
+        Task.MIGRATE_TO,
+        () -> committed.addAll(Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED)));
+    ExclusionGuard next = new ExclusionGuard(committed);
+    next.admit("b", "b-1", 0, List.of());
+    next.admit("c", "c-1", 0, List.of());
+    OperationRequest start =
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(request -> request.is(Task.START) && request.resource().equals("db"))
+            .findFirst()
+            .orElseThrow();
+
+    assertEquals(Set.of(Holder.connected("c", "db")), next.obstacles("b", start, true));
+    assertRunsOn("c");
+    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+  }
+
+  @Test
+  void resourceThatMigratedToLostExecutorIsNotRestarted() {
+    start(migratableOn("a"));
+    cluster.fencingWorks(false);
+    interruptMigration(
+        migratableOn("x"),
+        Task.MIGRATE_FROM,
+        () -> cluster.partition(List.of("x"), List.of("a", "b", "c")));
+    configure(migratableOn("b"));
+    submit(new Event.HistoryCleared(null, null, true));
+
+    assertRunsOn("x");
+  }
+
+  @Test
+  void frozenPartitionDoesNotRestartResourceThatMigratedAway() {
+    String freeze = "property no-quorum-policy=freeze\nlocation members db -inf: x\n";
+    start(migratableOn("a") + freeze);
+    cluster.fencingWorks(false);
+    interruptMigration(
+        migratableOn("c") + freeze,
+        Task.MIGRATE_FROM,
+        () -> cluster.partition(List.of("a"), List.of("b", "c", "x")));
+
+    assertRunsOn("c");
+  }
+
+  @Test
+  void targetOfInterruptedMigrationIsProbedAfterResourceWasDeleted() {
+    String noProbes = "property enable-startup-probes=false\n";
+    start(migratableOn("a") + noProbes);
+    Element deleted = parse(noProbes).child("configuration");
+
+    interruptMigration(
+        migratableOn("c") + noProbes,
+        Task.MIGRATE_TO,
+        () ->
+            cluster.after(
+                0,
+                () ->
+                    cluster
+                        .machine("a")
+                        .ask(new Command.ChangeConfiguration(null, deleted, "t", "test"))));
+
+    assertTrue(cluster.performed.stream().noneMatch(each -> each.request().is(Task.MIGRATE_FROM)));
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+}
