@@ -147,10 +147,19 @@ class SafetyChecker implements Watcher {
       actualState.servicesOn(node).stream()
           .filter(
               resource ->
-                  UnmanagedResources.isUnmanaged(
-                      cib, resource, node, actualState.nodesOf(resource)))
+                  UnmanagedResources.isUnmanaged(cib, resource, node, possibleHolders(resource)))
           .forEach(unmanagedAtShutdown.computeIfAbsent(node, name -> new TreeSet<>())::add);
     }
+  }
+
+  /**
+   * Returns the nodes that run a resource, or that started it and lost power without being fenced.
+   */
+  private Set<String> possibleHolders(String resource) {
+    Set<String> nodes = new TreeSet<>(lastStartedOn.getOrDefault(resource, Set.of()));
+    nodes.retainAll(unconfirmed);
+    nodes.addAll(actualState.nodesOf(resource));
+    return nodes;
   }
 
   @Override

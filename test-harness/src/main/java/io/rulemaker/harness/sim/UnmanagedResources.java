@@ -15,8 +15,8 @@ final class UnmanagedResources {
   /**
    * Returns whether the operator has told the cluster not to stop a resource on a node.
    *
-   * @param activeOn all nodes that run the resource. Unless it is cloned or deleted, the
-   *     maintenance of any of them applies to the resource as a whole.
+   * @param activeOn all nodes on which the cluster must assume that the resource runs. Unless it is
+   *     cloned or deleted, the maintenance of any of them applies to the resource as a whole.
    */
   static boolean isUnmanaged(Element cib, String instance, String node, Set<String> activeOn) {
     ConfigurationTree tree = new ConfigurationTree(cib.child("configuration"));

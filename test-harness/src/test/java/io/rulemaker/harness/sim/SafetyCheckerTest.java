@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.TransitionKey;
@@ -152,24 +153,39 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void acceptsOnlyUnmanagedResourcesAfterGracefulShutdown() {
+  void acceptsOnlyUnmanagedResourcesAfterGracefulShutdown() throws CibException {
     start("n1");
     MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
 
-    decideShutdownOfN1("true");
+    decideShutdownOfN1("property maintenance-mode=true");
     assertDoesNotThrow(() -> safety.left("n1", leave));
 
-    decideShutdownOfN1("false");
+    decideShutdownOfN1("property maintenance-mode=false");
     assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
   }
 
-  private void decideShutdownOfN1(String maintenanceMode) {
-    Element cib = new Element("cib");
-    cib.add(
-        new ConfigurationEdit(cib)
-            .property("stonith-enabled", "false")
-            .property("maintenance-mode", maintenanceMode)
-            .result());
+  @Test
+  void maintenanceOfLostHolderKeepsResourceUnmanagedUntilItIsFenced() throws CibException {
+    String n2InMaintenance = "node 2: n2 attributes maintenance=true\nprimitive db Dummy";
+    MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
+    start("n1");
+    safety.ordered(null, action("n2", 64, "one"));
+    safety.poweredOff("n2");
+
+    decideShutdownOfN1(n2InMaintenance);
+    assertDoesNotThrow(() -> safety.left("n1", leave));
+
+    safety.fenced("n2");
+    decideShutdownOfN1(n2InMaintenance);
+    assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
+  }
+
+  private void decideShutdownOfN1(String configuration) throws CibException {
+    Element cib =
+        ClusterReader.parse(
+            "property stonith-enabled=false\n" + configuration,
+            "the test",
+            ClusterReader.Status.NONE);
     cib.getOrCreateChild("status")
         .add("node_state", "1")
         .set("uname", "n1")
