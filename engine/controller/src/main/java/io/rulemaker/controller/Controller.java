@@ -380,6 +380,7 @@ public final class Controller {
     settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
     transition = new TransitionRun(ExtraOrderings.addTo(decision.graph()), settings.limits());
+    cib.pruneSavedHistories();
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));

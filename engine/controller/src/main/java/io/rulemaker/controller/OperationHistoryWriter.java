@@ -57,7 +57,7 @@ final class OperationHistoryWriter {
     Element state = history.nodeState(action);
     LockedHistories.updateAgent(cib.status(), state, action.primitive());
     for (Element record : cib.status().histories(state, action.primitive().id())) {
-      cib.saveHistory(key, record);
+      cib.saveHistory(key, state.get("uname"), record);
     }
     history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
     if (action.expectedExitCode() != ExitCode.NOT_RUNNING) {

@@ -6,13 +6,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Options;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,19 +25,9 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  /** The maximum number of histories that are saved for rolling back undelivered actions. */
-  private static final int MAX_SAVED_HISTORIES = 20_000;
+  private record SavedHistory(String node, Element history) {}
 
-  private final Map<TransitionKey, Element> savedHistories =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<TransitionKey, Element> eldest) {
-          return size() > MAX_SAVED_HISTORIES;
-        }
-      };
-
+  private final Map<TransitionKey, SavedHistory> savedHistories = new HashMap<>();
   private final Element cib;
   private final StatusDocument status;
   private HistoryCleaner cleaner;
@@ -60,13 +51,29 @@ final class WorkingCib {
   }
 
   /** Saves a resource's history, so that it can be restored if the action is never delivered. */
-  void saveHistory(TransitionKey key, Element history) {
-    savedHistories.put(key, history.copy());
+  void saveHistory(TransitionKey key, String node, Element history) {
+    savedHistories.put(key, new SavedHistory(node, history.copy()));
   }
 
   /** Removes and returns the history saved before an action, or null if there is none. */
   Element takeSavedHistory(TransitionKey key) {
-    return savedHistories.remove(key);
+    SavedHistory saved = savedHistories.remove(key);
+    return saved == null ? null : saved.history();
+  }
+
+  /**
+   * Discards the saved histories that have nothing left to roll back, such as those of a fenced
+   * node. Any pending entry of the resource keeps them, because its rollback can restore the
+   * pending entry of an earlier action.
+   */
+  void pruneSavedHistories() {
+    savedHistories.values().removeIf(saved -> !hasPendingEntry(saved.node(), saved.history().id()));
+  }
+
+  private boolean hasPendingEntry(String node, String resource) {
+    Element state = status.find(node);
+    return state != null
+        && status.operations(state, resource).stream().anyMatch(HistoryWriter::isPending);
   }
 
   void statusChanged() {

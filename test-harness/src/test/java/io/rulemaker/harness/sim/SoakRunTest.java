@@ -6,12 +6,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SoakRunTest {
+  /** In a shorter run, the varying size of the event history hides a leak or looks like one. */
   @Test
   @Tag("long")
-  void usageOfStableLeaderLevelsOffWithinTwoMonths() {
-    SimulationVerdict verdict = new SoakRun(new SoakRun.Options(1, 60, false, true), null).run();
+  void usageOfStableLeaderLevelsOffWithinOneYear() {
+    SimulationVerdict verdict = new SoakRun(new SoakRun.Options(1, 365, false, true), null).run();
 
     assertTrue(verdict.clean(), verdict.line());
-    assertTrue(verdict.summary().startsWith("60 days, 60 rounds"), verdict.summary());
+    assertTrue(verdict.summary().startsWith("365 days, 365 rounds"), verdict.summary());
   }
 }
