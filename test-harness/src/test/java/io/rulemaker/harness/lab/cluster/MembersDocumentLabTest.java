@@ -93,6 +93,7 @@ class MembersDocumentLabTest {
     type("s4# rulemaker cluster destroy --yes");
     settle(3);
     lab.powerOff("s2");
+    settle(2); // The leader rejects 'fence confirm' until it has detected the loss.
     type("Replace a dead host");
     lab.powerOn("s2"); // Boot s2 again and reset it to act as the replacement host.
     WebCluster.await(
