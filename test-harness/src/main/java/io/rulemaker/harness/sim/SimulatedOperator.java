@@ -389,8 +389,10 @@ final class SimulatedOperator {
 
   private void recordIfSoleWriter(String marker, SimulatedMachine writer) {
     for (SimulatedMachine other : cluster.machines()) {
+      // A machine that is waiting to be added has no configuration, and is not the writer's peer.
+      boolean isPeer = other != writer && other.disk().durable() != null;
       // Also treat the change as unreplicated if the members are not yet reliably connected.
-      if (other != writer && (!has(other, marker) || !cluster.isFullyConnected())) {
+      if (isPeer && (!has(other, marker) || !cluster.isFullyConnected())) {
         String otherRun = other.serves() ? other.service().instance() : null;
         Set<String> base = CibQueries.markers(writer.disk().durable().cib());
         unreplicatedChanges.put(
