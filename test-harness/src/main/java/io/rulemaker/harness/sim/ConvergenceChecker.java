@@ -103,6 +103,7 @@ final class ConvergenceChecker {
                 this::findDivergentReplica,
                 this::findRestriction,
                 this::findFailedStop,
+                this::findBlockingFailure,
                 this::findMisplacedResource,
                 this::findRunningOrphan,
                 this::findPossibleHolder)
@@ -257,6 +258,22 @@ final class ConvergenceChecker {
                     "%s on %s returned %s".formatted(op.id(), op.get("on_node"), op.get("rc-code")))
             .toList();
     return failed.isEmpty() ? null : "a failed stop has not been cleaned up: " + failed;
+  }
+
+  /**
+   * Describes a resource that on-fail=block keeps in place until a cleanup, or returns null if
+   * there is none. Its constraints need not hold in the meantime.
+   */
+  private String findBlockingFailure() {
+    Set<String> entries = new TreeSet<>();
+    leading().cib().descendants("lrm_rsc_op").forEach(entry -> entries.add(entry.id()));
+    return section("resources").descendants("op").stream()
+        .filter(op -> "block".equals(op.get("on-fail")))
+        .map(op -> op.parent().parent().id())
+        .filter(resource -> entries.contains(resource + "_last_failure_0"))
+        .map(resource -> "a failure that can block " + resource + " has not been cleaned up")
+        .findFirst()
+        .orElse(null);
   }
 
   private String findMisplacedResource() {
