@@ -43,6 +43,9 @@ class RestoreLabTest {
     try (LiveCluster cluster = LiveCluster.start("restore", stack, LabPlan.numbered(2), AGENT)) {
       Lab lab = cluster.lab();
       cluster.configure(CONFIGURATION);
+      // A member that fails before its watchdog is known to the other cannot be fenced.
+      cluster.await("r runs", () -> runsOn(lab, "node1") || runsOn(lab, "node2"));
+      cluster.settle();
       lab.run("node1", "rulemaker", "cluster", "backup", ARCHIVE);
       failOver(cluster, "node1", "node2");
       failOver(cluster, "node2", "node1");
