@@ -2,6 +2,7 @@ package io.rulemaker.harness.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class LibraryExplorationTest {
   private static final int RUNS = Integer.getInteger("rulemaker.library.runs", 500);
-  private static final long TIMEOUT_SECONDS = 600 + 100L * RUNS;
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(300 + 10L * RUNS);
   private static final Path RESULTS = Path.of("target", "library-exploration");
 
   @BeforeAll
@@ -52,7 +54,8 @@ class LibraryExplorationTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      assertTrue(searches.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the searches timed out");
+      Duration timeout = SEARCH_TIMEOUT.multipliedBy(LibraryTest.policies().count());
+      assertTrue(searches.waitFor(timeout.toSeconds(), TimeUnit.SECONDS), "the searches timed out");
     } finally {
       searches.destroyForcibly();
     }
@@ -71,6 +74,13 @@ class LibraryExplorationTest {
 
   /** Runs {@code rulemaker explore} for every policy, one search for each core at a time. */
   public static void main(String[] args) throws Exception {
+    // A search that hangs would otherwise keep this JVM alive after its timeout.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (thread, error) -> {
+              error.printStackTrace();
+              System.exit(1);
+            });
     ExecutorService cores =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     List<Future<Integer>> searches =
@@ -96,7 +106,8 @@ class LibraryExplorationTest {
     };
     try (PrintWriter report = new PrintWriter(directory.resolve("report.json").toFile(), UTF_8);
         PrintWriter errors = new PrintWriter(directory.resolve("errors.log").toFile(), UTF_8)) {
-      return Main.run(command, new Console(report, errors));
+      return assertTimeoutPreemptively(
+          SEARCH_TIMEOUT, () -> Main.run(command, new Console(report, errors)), policy.toString());
     }
   }
 }
