@@ -6,6 +6,7 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.membership.Command;
@@ -103,7 +104,7 @@ final class ConvergenceChecker {
                 this::findDivergentReplica,
                 this::findRestriction,
                 this::findFailedStop,
-                this::findBlockingFailure,
+                () -> findBlockingFailure(leading().cib()),
                 this::findMisplacedResource,
                 this::findRunningOrphan,
                 this::findPossibleHolder)
@@ -264,16 +265,24 @@ final class ConvergenceChecker {
    * Describes a resource that on-fail=block keeps in place until a cleanup, or returns null if
    * there is none. Its constraints need not hold in the meantime.
    */
-  private String findBlockingFailure() {
-    Set<String> entries = new TreeSet<>();
-    leading().cib().descendants("lrm_rsc_op").forEach(entry -> entries.add(entry.id()));
-    return section("resources").descendants("op").stream()
-        .filter(op -> "block".equals(op.get("on-fail")))
-        .map(op -> op.parent().parent().id())
-        .filter(resource -> entries.contains(resource + "_last_failure_0"))
-        .map(resource -> "a failure that can block " + resource + " has not been cleaned up")
+  static String findBlockingFailure(Element cib) {
+    return CibQueries.section(cib, "resources").descendants("op").stream()
+        .filter(op -> "block".equals(op.get("on-fail")) && hasFailed(cib, op))
+        .map(op -> "the failure that blocks " + resourceOf(op) + " has not been cleaned up")
         .findFirst()
         .orElse(null);
+  }
+
+  private static boolean hasFailed(Element cib, Element op) {
+    String intervalMs = Long.toString(Durations.intervalMs(op.get("interval")));
+    return cib.descendants("lrm_rsc_op").stream()
+        .filter(entry -> entry.id().equals(resourceOf(op) + "_last_failure_0"))
+        .filter(entry -> op.get("name").equals(entry.get("operation")))
+        .anyMatch(entry -> intervalMs.equals(entry.get("interval")));
+  }
+
+  private static String resourceOf(Element op) {
+    return op.parent().parent().id();
   }
 
   private String findMisplacedResource() {
