@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Verifies that an executor receives the parameters only of resources that may run on it. */
 class ExecutorParametersTest {
   private static final String BAN = "<rsc_location id='l' rsc='db' node='x' score='-INFINITY'/>";
+  private static final String SAME_KIND =
+      "<rsc_colocation id='c' rsc='db' with-rsc='fs' score='INFINITY' node-attribute='#kind'/>";
   private static final String RESOURCES =
       """
       <primitive id='fs' class='ocf' provider='heartbeat' type='Dummy'/>
@@ -109,7 +111,18 @@ class ExecutorParametersTest {
         """
         <rsc_location id='l' rsc='fs' node='x' score='-INFINITY'/>
         <rsc_colocation id='c' rsc='db' with-rsc='fs' score='INFINITY'/>
-        """);
+        """,
+        BAN.replace("'db'", "'fs'") + SAME_KIND);
+  }
+
+  @Test
+  void probesResourceOncePrimaryMayRunOnNodeOfSameKind() {
+    start(BAN.replace("'db'", "'fs'") + SAME_KIND);
+
+    cluster.addExecutor("y").start();
+    cluster.settle();
+
+    assertTrue(receivedPassword("db"));
   }
 
   @ParameterizedTest

@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
  * custom policies, because they must not prevent a probe. Valid once placement has finished.
  */
 public final class ExecutorScope {
+  /** The node attributes that never change, and that an executor cannot override. */
+  private static final Set<String> FIXED_ATTRIBUTES =
+      Set.of(NodeAttributeResolver.NAME, "#id", "#kind");
+
   private final Cluster cluster;
   private final List<Node> executors;
   private final Set<String> constraintIds;
@@ -74,13 +78,27 @@ public final class ExecutorScope {
         for (Colocation colocation : part.placement.dependentColocations) {
           if (colocation.score() >= Score.INFINITY
               && colocation.dependentRole() == Role.UNKNOWN
-              && NodeAttributeResolver.NAME.equals(colocation.attribute())
+              && FIXED_ATTRIBUTES.contains(colocation.attribute())
               && (!colocation.explicit() || constraintIds.contains(colocation.id()))) {
-            nodes.or(excludedForAll(colocation.primary().primitives()));
+            nodes.or(excludedBy(colocation));
           }
         }
       }
     }
+    return nodes;
+  }
+
+  /** Returns the nodes that match no node on which the primary of a colocation may run. */
+  private BitSet excludedBy(Colocation colocation) {
+    BitSet nodes = excludedForAll(colocation.primary().primitives());
+    Set<String> possibleValues =
+        cluster.nodes.stream()
+            .filter(node -> !nodes.get(node.index))
+            .map(node -> node.attribute(colocation.attribute()))
+            .collect(Collectors.toSet());
+    cluster.nodes.stream()
+        .filter(node -> possibleValues.contains(node.attribute(colocation.attribute())))
+        .forEach(node -> nodes.clear(node.index));
     return nodes;
   }
 
