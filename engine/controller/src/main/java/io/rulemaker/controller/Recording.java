@@ -74,12 +74,30 @@ public sealed interface Recording extends Message {
    *
    * @param atMs the time, in ms since the Unix epoch
    * @param decisions the decisions made in this step, in order
+   * @param ending whether the step began one more decision that was never executed
    */
-  record StepTaken(long atMs, List<Event> events, List<Decided> decisions) implements Recording {
+  record StepTaken(long atMs, List<Event> events, List<Decided> decisions, Ending ending)
+      implements Recording {
+    /** Creates a step that executed all of its decisions. */
+    public StepTaken(long atMs, List<Event> events, List<Decided> decisions) {
+      this(atMs, events, decisions, Ending.COMPLETED);
+    }
+
     public StepTaken {
       events = Require.copyOrEmpty(events, "events");
       decisions = Require.copyOrEmpty(decisions, "decisions");
+      ending = ending == null ? Ending.COMPLETED : ending;
     }
+  }
+
+  /** How a step ended. */
+  enum Ending {
+    /** The step executed every decision that it began. */
+    COMPLETED,
+    /** The next step or segment began while a decision was being computed. */
+    INTERRUPTED,
+    /** A decision could not be computed; see {@link Controller#undecided}. */
+    DECISION_FAILED
   }
 
   /** One decision of the controller; the fields are those of {@link Effect.Decided}. */

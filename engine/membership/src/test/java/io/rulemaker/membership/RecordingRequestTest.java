@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the leader returns to a client that follows its recording. */
 class RecordingRequestTest {
   private final ScriptedCluster cluster =
       new ScriptedCluster(false, false, ScriptedCluster.cib(true, "c"), "a", "b", "c");
+  private String client = "a";
 
   @Test
   void reducesGraphsToFencingActionsOnRequest() {
@@ -43,16 +46,76 @@ class RecordingRequestTest {
 
     assertEquals(
         List.of(new Holder("c", Holder.Contact.LOST, "db", false)),
-        page(start.term(), start.last(), true).lines().stream()
-            .flatMap(step -> ((Recording.StepTaken) step).events().stream())
-            .filter(Event.MembershipChanged.class::isInstance)
-            .flatMap(change -> ((Event.MembershipChanged) change).holders().stream())
+        membershipChanges(page(start.term(), start.last(), true))
+            .flatMap(change -> change.holders().stream())
             .toList());
+  }
+
+  @Test
+  void keepsLossOfLeaderWhenExecutorInterruptsFirstDecision() {
+    cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.settle();
+    String leader = cluster.machine("a").state().leader();
+    cluster.virtual.setDecisionDuration(1_500);
+
+    cluster.cutOff(true, leader);
+    cluster.until(() -> !cluster.fenced.isEmpty());
+
+    client = leader.equals("b") ? "c" : "b";
+    Reply.Recorded start = page(0, 0, true);
+    assertEquals(List.of(leader), lostNodes(page(start.term(), start.last(), true)));
+  }
+
+  @Test
+  void keepsEventsOfStepWhoseDecisionFails() {
+    cluster.startAll();
+    cluster.settle();
+    Reply.Recorded start = page(0, 0, true);
+    cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.FAILS);
+
+    cluster.cutOff(true, "c");
+    cluster.run(5_000);
+
+    assertEquals(List.of("c"), lostNodes(page(start.term(), start.last(), true)));
+  }
+
+  @Test
+  void keepsEventsOfStepThatBeginsSegmentForAnotherClient() {
+    cluster.startAll();
+    cluster.settle();
+    Reply.Recorded start = page(0, 0, true);
+    for (int i = 0; i < 4; i++) {
+      cluster.run(5_000); // The first segment expires while this client keeps recording.
+      start = page(start.term(), start.last(), true);
+    }
+    cluster
+        .machine("a")
+        .answer(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", "on")));
+    assertEquals(0, page(0, 0, true).term(), "the other client must wait for a decision");
+    cluster.settle();
+
+    cluster.cutOff(true, "c");
+    cluster.until(() -> !cluster.fenced.isEmpty());
+
+    assertEquals(List.of("c"), lostNodes(page(start.term(), start.last(), true)));
+  }
+
+  private static List<String> lostNodes(Reply.Recorded page) {
+    return membershipChanges(page).flatMap(change -> change.lost().stream()).toList();
+  }
+
+  private static Stream<Event.MembershipChanged> membershipChanges(Reply.Recorded page) {
+    return page.lines().stream()
+        .filter(Recording.StepTaken.class::isInstance)
+        .flatMap(step -> ((Recording.StepTaken) step).events().stream())
+        .filter(Event.MembershipChanged.class::isInstance)
+        .map(Event.MembershipChanged.class::cast);
   }
 
   private Reply.Recorded page(long term, long after, boolean fencingOnly) {
     return (Reply.Recorded)
-        cluster.machine("a").answer(new Command.GetRecording(term, after, fencingOnly));
+        cluster.machine(client).answer(new Command.GetRecording(term, after, fencingOnly));
   }
 
   private static List<String> operations(Reply.Recorded page) {

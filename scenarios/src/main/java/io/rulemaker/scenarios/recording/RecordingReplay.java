@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.recording;
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.Ending;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.rules.PolicySet;
@@ -26,6 +27,7 @@ public final class RecordingReplay {
   private final Deque<Recording.Decided> recorded = new ArrayDeque<>();
   private SchedulerSession session;
   private Controller controller;
+  private Ending ending;
   private long atMs;
   private int segments;
   private int decisions;
@@ -104,6 +106,7 @@ public final class RecordingReplay {
   private void take(StepTaken step) {
     steps++;
     atMs = step.atMs();
+    ending = step.ending();
     recorded.clear();
     recorded.addAll(step.decisions());
     try {
@@ -115,6 +118,10 @@ public final class RecordingReplay {
     if (!recorded.isEmpty()) {
       decisions += recorded.size();
       abandonSegment("the replay did not make a recorded decision: " + recorded.peek().causes());
+    } else if (ending != Ending.COMPLETED && !controller.decides()) {
+      abandonSegment("the replay did not begin a decision that the cluster attempted");
+    } else if (ending == Ending.DECISION_FAILED) {
+      controller.undecided();
     }
   }
 
@@ -130,6 +137,9 @@ public final class RecordingReplay {
   }
 
   private Decision decide(ClusterSnapshot snapshot) {
+    if (recorded.isEmpty() && ending != Ending.COMPLETED) {
+      return null; // The decision stays pending, as it did in the cluster.
+    }
     Decision now = session.decide(snapshot);
     decisions++;
     Recording.Decided then = recorded.poll();

@@ -20,7 +20,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,7 @@ class RecordedSimulationTest {
   private int decisions;
   private int segments;
   private int events;
+  private final Set<Recording.Ending> endings = EnumSet.noneOf(Recording.Ending.class);
 
   @Test
   void replayReproducesRecordedDecisions() throws Exception {
@@ -55,6 +58,7 @@ class RecordedSimulationTest {
     assertTrue(decisions > 10 * SEEDS, "only " + decisions + " decisions");
     assertTrue(events > decisions, "only " + events + " steps");
     assertTrue(segments > 2 * SEEDS, "only " + segments + " segments: no leader changed");
+    assertEquals(EnumSet.allOf(Recording.Ending.class), endings);
   }
 
   private void assertReplayMatches(int seed, Path file) throws Exception {
@@ -92,7 +96,7 @@ class RecordedSimulationTest {
   /**
    * A simulated cluster with injected faults, whose recording is fetched from any running member.
    */
-  private static final class RecordedCluster {
+  private final class RecordedCluster {
     private final RandomChoices random;
     private final VirtualCluster cluster;
     private final RandomFaults randomFaults;
@@ -125,6 +129,8 @@ class RecordedSimulationTest {
       cluster.machines().forEach(cluster::boot);
       cluster.time().after(random.between(0, 30_000), this::ask);
       cluster.pass(25_000);
+      cluster.setDecisionDuration(random.pick(List.of(0, 0, 700)));
+      cluster.simulatedPolicies().injectRandomFailures(random.pick(List.of(0, 50)), random.split());
       randomFaults.plan(6, 60_000);
       cluster.pass(60_000);
       randomFaults.end();
@@ -148,6 +154,11 @@ class RecordedSimulationTest {
       if (question == asked && reply instanceof Reply.Recorded page) {
         term = page.term();
         last = page.last();
+        for (Recording line : page.lines()) {
+          if (line instanceof Recording.StepTaken step) {
+            endings.add(step.ending());
+          }
+        }
         try {
           writer.write(page.leader(), page.lines());
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.Ending;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.controller.TransitionPlan;
@@ -61,7 +62,8 @@ public final class StreamRecorder {
           ? new StepTaken(
               step.atMs(),
               step.events(),
-              decisions.stream().map(each -> each.toRecording(fencingOnly)).toList())
+              decisions.stream().map(each -> each.toRecording(fencingOnly)).toList(),
+              step.ending())
           : what;
     }
   }
@@ -121,21 +123,16 @@ public final class StreamRecorder {
   /** Records the start of a step. Any decision in progress is discarded. */
   void recordStepStart(List<Event> events) {
     if (controller.decides()) {
-      undecided();
+      finishStep(Ending.INTERRUPTED);
     }
     this.events = events;
     startedMs = self.wallMs();
     decisions.clear();
   }
 
-  /**
-   * Records a failed decision. Its step cannot be replayed, so the recording must restart from a
-   * new checkpoint.
-   */
+  /** Finishes a step whose decision has failed. */
   void undecided() {
-    pendingCheckpoint = null;
-    segmentRequested = true;
-    segmentStart = 0;
+    finishStep(Ending.DECISION_FAILED);
   }
 
   /** Records a completed decision and finishes its step. */
@@ -149,9 +146,12 @@ public final class StreamRecorder {
 
   /** Records a step, unless it is waiting for a decision. */
   void stepped() {
-    if (controller.decides()) {
-      return;
+    if (!controller.decides()) {
+      finishStep(Ending.COMPLETED);
     }
+  }
+
+  private void finishStep(Ending ending) {
     SegmentBegun checkpoint = pendingCheckpoint;
     pendingCheckpoint = null;
     if (!isRecording()) {
@@ -160,12 +160,19 @@ public final class StreamRecorder {
       last++; // Skip a line number so that a returning client detects the gap.
       return;
     }
-    if (checkpoint != null) {
-      // The checkpoint already includes the changes that this step made before the decision.
+    if (checkpoint != null && !decisions.isEmpty()) {
+      // The checkpoint includes the effects of this step's events, so they precede it.
+      addStep(events, List.of(), Ending.INTERRUPTED);
       addSegmentStart(checkpoint.withDecisionCauses(decisions.get(0).effect().causes()));
-      add(new StepTaken(startedMs, List.of(), List.of()), decisions);
-    } else if (segmentStart > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
-      add(new StepTaken(startedMs, events, List.of()), decisions);
+      addStep(List.of(), decisions, ending);
+    } else {
+      addStep(events, decisions, ending);
+    }
+  }
+
+  private void addStep(List<Event> handled, List<MadeDecision> made, Ending ending) {
+    if (segmentStart > 0 && (!handled.isEmpty() || !made.isEmpty() || ending != Ending.COMPLETED)) {
+      add(new StepTaken(startedMs, handled, List.of(), ending), made);
     }
   }
 
