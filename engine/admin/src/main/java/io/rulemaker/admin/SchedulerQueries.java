@@ -1,5 +1,6 @@
 package io.rulemaker.admin;
 
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static java.util.Comparator.comparing;
@@ -99,7 +100,12 @@ public final class SchedulerQueries {
 
   /** Returns the latest analysis of which failures the cluster would survive. */
   public ResilienceSummary resilience() {
-    ResilienceSummary summary = Survival.summary(connection.state());
+    Reply.State state = connection.state();
+    if (state.findings().withheld()) {
+      throw new AdminException(
+          DENIED, "The failure analysis requires read access to the whole CIB.");
+    }
+    ResilienceSummary summary = Survival.summary(state);
     if (summary == null) {
       throw new AdminException(TRY_AGAIN, "The failure analysis is still running.");
     }

@@ -156,7 +156,7 @@ public sealed interface Reply extends Message {
           bare,
           links,
           policies,
-          Findings.NONE,
+          new Findings(null, /* withheld= */ true),
           voting);
     }
 
@@ -171,10 +171,15 @@ public sealed interface Reply extends Message {
   /**
    * The results of the analyses that the leader runs in the background.
    *
-   * @param survival the predicted impact of each failure; null if unknown
+   * @param survival the predicted impact of each failure; null if unknown or withheld
+   * @param withheld whether the client may not read the results
    */
-  record Findings(AnalysisResult survival) {
+  record Findings(AnalysisResult survival, boolean withheld) {
     public static final Findings NONE = new Findings(null);
+
+    public Findings(AnalysisResult survival) {
+      this(survival, false);
+    }
   }
 
   /**

@@ -16,6 +16,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
 import java.nio.file.Files;
 import java.util.List;
@@ -129,6 +130,17 @@ class ConsoleTest extends HttpsTest {
     open("vera", verasToken);
     browser.await("document.querySelector('.node.away .chip.unknown')?.innerText.includes('st')");
     browser.await("document.querySelector('.node:not(.away) .chip.ok')?.innerText === 'vip'");
+  }
+
+  @Test
+  void explainsWhyFailureAnalysisIsWithheld() throws Exception {
+    cluster.findings = new Reply.Findings(null, /* withheld= */ true);
+    open("vera", verasToken);
+
+    browser.click("header nav a", "Failures");
+
+    browser.await("document.body.innerText.includes('requires read access')");
+    browser.errors.removeIf(error -> error.contains("status of 403"));
   }
 
   @Test

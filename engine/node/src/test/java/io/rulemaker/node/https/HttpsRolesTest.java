@@ -270,6 +270,7 @@ class HttpsRolesTest extends HttpsTest {
       assertFalse(body.contains("payroll") || body.contains("hunter2"), body);
     }
     assertEquals(404, get("/api/v1/resources/payroll/explanation").statusCode());
+    assertEquals(403, get("/api/v1/resilience").statusCode());
     String state = post("/ask", operator, "{\"schema\":1,\"body\":{\"is\":\"Query\"}}").body();
     assertTrue(state.contains("apache") && !state.contains("Stopped payroll"), state);
   }

@@ -19,13 +19,14 @@ export class Failures extends Component {
 
   async load() {
     const {state, update} = this.props;
-    const summary = JSON.stringify(state.status.survival);
+    const summary = JSON.stringify(state.status.survival ?? null);
     if (summary !== this.summary) {
       this.summary = summary;
       try {
         update({report: await get('/resilience'), failed: ''});
       } catch (error) {
-        update({failed: error.message});
+        // Without a summary, status 503 means that the first analysis is still running.
+        update({failed: error.status === 503 && !state.status.survival ? '' : error.message});
       }
     }
   }
