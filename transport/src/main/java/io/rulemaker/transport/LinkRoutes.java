@@ -80,6 +80,8 @@ final class LinkRoutes extends RouteBuilder {
       listener.removed();
     } else if (arrival instanceof Arrival.Links state) {
       listener.linked(state.links());
+    } else if (arrival instanceof Arrival.NearlyLost silence) {
+      listener.nearlyLost(silence.miss());
     } else if (arrival instanceof Arrival.Bytes bytes) {
       read(bytes.sender(), bytes.body());
     }

@@ -3,6 +3,7 @@ package io.rulemaker.transport;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ public interface MemberChannel extends AutoCloseable {
 
     /** A member reported that this node was removed from the cluster. */
     record Removed() implements Arrival {}
+
+    /** A node was heard again after a silence that nearly made it lost. */
+    record NearlyLost(NearMiss miss) implements Arrival {}
 
     /** The state of the links to the connected members changed. */
     record Links(List<PeerLink> links) implements Arrival {

@@ -26,6 +26,9 @@ public interface ClusterLink extends AutoCloseable {
 
     /** Reports the state of the network links to the other members; see {@link PeerLink}. */
     default void linked(List<PeerLink> links) {}
+
+    /** Called once when a node is heard again after a silence that nearly made it lost. */
+    default void nearlyLost(NearMiss miss) {}
   }
 
   /**

@@ -6,15 +6,16 @@ import java.util.function.UnaryOperator;
 
 /**
  * The cluster-wide loss detection time: how long a node may be silent before the other nodes
- * consider it lost. Heartbeat, witness and watchdog timings are derived from it.
+ * consider it lost. A disturbance of up to {@link #toleratedMs} has no effect on resources. All
+ * other timeouts of the member protocol are derived from it.
  *
- * @param ms the timeout in ms, which is also the duration of the leader's lease
+ * @param ms the timeout in ms
  */
 public record LossDetection(long ms) {
   /** The cluster property that sets the timeout. */
   public static final String PROPERTY = "loss-detection";
 
-  public static final LossDetection DEFAULT = new LossDetection(1_000);
+  public static final LossDetection DEFAULT = new LossDetection(7_000);
 
   /** The minimum timeout, in ms. With a shorter timeout, a busy host would be considered lost. */
   public static final long MIN_MS = 300;
@@ -37,12 +38,14 @@ public record LossDetection(long ms) {
   /** Covers Kafka's default time to replace a crashed broker, 9 s. */
   private static final long MIN_RECONNECT_MS = 10_000;
 
-  /**
-   * How long the slowest election lasts after a follower's lease has expired, as a multiple of the
-   * loss detection time. Counted from the last heartbeat, one timeout earlier, it takes three
-   * witness leases: one for the previous leader's vote to expire, and two for voting.
-   */
-  private static final int ELECTION_LEASES = 5;
+  /** The shortest lease, in ms, unless the loss detection time is shorter still. */
+  private static final long MIN_LEASE_MS = 1_000;
+
+  /** The number of leases in a long loss detection time. */
+  private static final int LEASES = 5;
+
+  /** How long the slowest election of a healthy quorum lasts, in leases. */
+  private static final int ELECTION_LEASES = 4;
 
   /**
    * Reads the timeout from the cluster properties.
@@ -59,9 +62,35 @@ public record LossDetection(long ms) {
     return ms >= MIN_MS && ms <= MAX_MS;
   }
 
+  /**
+   * Returns the longest disturbance that must not affect any resource, in ms: 1 s less than the
+   * loss detection time, or 30% less if that is below 3 s. The rest is for heartbeats to resume.
+   */
+  public long toleratedMs() {
+    return ms < 3_000 ? ms * 7 / 10 : ms - 1_000;
+  }
+
+  /**
+   * Returns how long the response to a heartbeat lets a leader act, in ms. It is also the length of
+   * a voting round. An expired lease only delays the leader's work, so it can be much shorter than
+   * the loss detection time, which keeps elections and watchdog fencing fast.
+   */
+  public long leaseMs() {
+    return Math.min(ms, Math.max(MIN_LEASE_MS, ms / LEASES));
+  }
+
   /** Returns the interval between a leader's heartbeats, in ms. */
   public long heartbeatMs() {
-    return ms / 3;
+    return leaseMs() / 3;
+  }
+
+  /**
+   * Returns how long a leader and a follower wait for each other's messages while the bus reports
+   * them as connected, in ms. It outlasts the bus's own timeout and the repair of its connections,
+   * so it expires only if a service hangs.
+   */
+  public long responseTimeoutMs() {
+    return ms + 2 * leaseMs();
   }
 
   /** Returns how long nodes may take to reconnect after an outage of the Kafka brokers, in ms. */
@@ -70,26 +99,30 @@ public record LossDetection(long ms) {
   }
 
   /**
-   * Returns how long a witness's vote remains valid, in ms. The period is twice the loss detection
-   * time to allow for a distant witness.
+   * Returns how long a witness's vote remains valid, in ms. The period is two leases, to allow for
+   * a distant witness.
    */
   public long witnessLeaseMs() {
-    return 2 * ms;
+    return 2 * leaseMs();
   }
 
   /**
    * Returns how long, in ms, a node with active resources keeps feeding its watchdog after it loses
    * contact with a quorate leader. This period and the two countdowns that follow it, before and
-   * after the device is closed, are long enough for an election to finish.
+   * after the device is closed, are long enough to detect a hung leader and replace it.
    *
    * @param deviceMs the timeout of the watchdog device
    */
   public long selfFencingGraceMs(long deviceMs) {
+    // The last heartbeat counts for one lease.
+    long leaderlessMs = responseTimeoutMs() + (ELECTION_LEASES - 1) * leaseMs();
     // The node notices both the loss and the return of a leader up to one interval late.
-    long electionMs = ELECTION_LEASES * ms + 2 * WATCHDOG_FEED_INTERVAL_MS;
-    // A restart helps only if the device does not expire first.
+    long electionMs = leaderlessMs + 2 * WATCHDOG_FEED_INTERVAL_MS;
+    // A restart or the end of a pause helps only if the device does not expire first.
     long restartMs = Math.min(RESTART_MS, deviceMs - 1_000);
-    return Math.max(restartMs, electionMs - (2 * deviceMs - WATCHDOG_CLOSE_MARGIN_MS));
+    long pauseMs = Math.min(ms, deviceMs);
+    return Math.max(
+        Math.max(restartMs, pauseMs), electionMs - (2 * deviceMs - WATCHDOG_CLOSE_MARGIN_MS));
   }
 
   /**
@@ -102,7 +135,7 @@ public record LossDetection(long ms) {
    *     third member can keep the target in a quorum
    */
   public long watchdogWaitMs(long deviceMs, boolean witnessPair) {
-    long leasesMs = (witnessPair ? 2 : 4) * ms;
+    long leasesMs = (witnessPair ? 2 : 4) * leaseMs();
     return leasesMs + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
   }
 
