@@ -3,6 +3,7 @@ package io.rulemaker.scenarios;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -22,6 +23,8 @@ import io.rulemaker.scenarios.StepAction.Clear;
 import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.DiskContent;
+import io.rulemaker.scenarios.StepAction.Disturb;
+import io.rulemaker.scenarios.StepAction.DisturbanceType;
 import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
@@ -76,6 +79,9 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
   private record Delay(List<String> node, Duration by) {}
 
   private record Flap(List<String> node, Duration down, Duration up) {}
+
+  private record Disturbance(
+      String type, List<String> node, @JsonProperty("for") Duration length) {}
 
   private record ClockStep(List<String> node, Duration forward, Duration back) {}
 
@@ -152,6 +158,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("heal", nodes(n -> new Heal(n.equals(List.of("all")) ? List.of() : n)));
     words.put("slow", as(Delay.class, ActionReader::slowDown));
     words.put("link-flaps", as(Flap.class, ActionReader::flap));
+    words.put("disturbance", as(Disturbance.class, ActionReader::disturb));
     words.put("connectivity-lost", connectivity(true));
     words.put("connectivity-restored", connectivity(false));
     words.put("clock-step", as(ClockStep.class, ActionReader::stepClocks));
@@ -272,6 +279,25 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static StepAction flap(Flap flap) {
     return new FlapLinks(required("node", flap.node), ms(flap.down, 2_000), ms(flap.up, 2_000));
+  }
+
+  private static StepAction disturb(Disturbance written) {
+    DisturbanceType type =
+        switch (required("type", written.type)) {
+          case "pause" -> DisturbanceType.PAUSE;
+          case "service-pause" -> DisturbanceType.SERVICE_PAUSE;
+          case "blackout" -> DisturbanceType.BLACKOUT;
+          default ->
+              throw new IllegalArgumentException(
+                  YamlFile.unknown(
+                      "type", written.type, List.of("pause", "service-pause", "blackout")));
+        };
+    List<String> nodes = required("node", written.node);
+    long forMs = ms(written.length, 0);
+    if (forMs == 0) {
+      throw new IllegalArgumentException("specify how long it lasts with 'for', such as 3s");
+    }
+    return new Disturb(type, nodes.equals(List.of("all")) ? List.of() : nodes, forMs);
   }
 
   private static StepAction stepClocks(ClockStep step) {

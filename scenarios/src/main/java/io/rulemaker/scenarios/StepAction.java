@@ -47,6 +47,19 @@ public sealed interface StepAction {
    */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
+  /** Disturbs nodes for a time in ms, and then restores them. An empty list means all nodes. */
+  record Disturb(DisturbanceType type, List<String> nodes, long forMs) implements StepAction {}
+
+  /** What a disturbance interrupts. */
+  enum DisturbanceType {
+    /** All processes of the host. */
+    PAUSE,
+    /** Only the node service. */
+    SERVICE_PAUSE,
+    /** All packets from and to the host. */
+    BLACKOUT
+  }
+
   /** Takes a backup on a node, replacing the previous backup. */
   record Backup(String node) implements StepAction {}
 

@@ -10,6 +10,7 @@ import io.rulemaker.harness.bench.ExecutorBench;
 import io.rulemaker.harness.differential.DifferentialRun;
 import io.rulemaker.harness.fuzz.FuzzRun;
 import io.rulemaker.harness.sim.ClusterShape;
+import io.rulemaker.harness.sim.DisturbanceRun;
 import io.rulemaker.harness.sim.InputFuzzer;
 import io.rulemaker.harness.sim.InterleavingExplorer;
 import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
@@ -200,7 +201,13 @@ final class TryCommand extends HarnessCommand {
               description =
                   "Keep a quorum of members healthy, inject permanent faults into the others, and"
                       + " check that the resources recover within a time limit.")
-          boolean liveness)
+          boolean liveness,
+      @Option(
+              names = "--disturbances",
+              description =
+                  "Inject only disturbances that loss-detection must tolerate, and check that"
+                      + " nothing is stopped, moved, fenced or reset.")
+          boolean disturbances)
       throws CommandFailure {
     checks.atLeast(1, "--count");
     if (liveness && witness) {
@@ -208,7 +215,13 @@ final class TryCommand extends HarnessCommand {
           ExitCodes.USAGE,
           "--witness cannot be combined with --liveness, which includes clusters with a witness.");
     }
+    if (liveness && disturbances) {
+      throw new CommandFailure(ExitCodes.USAGE, "Specify either --liveness or --disturbances.");
+    }
     ClusterShape shape = new ClusterShape(witness, executors, bus);
+    if (disturbances) {
+      return simulate(seeds, (seed, trace) -> DisturbanceRun.run(seed, shape, trace));
+    }
     if (liveness) {
       return simulate(seeds, (seed, trace) -> LivenessRun.run(seed, shape, trace));
     }

@@ -162,9 +162,17 @@ class WireFormatTest {
             List.of("web3"),
             List.of("web2"),
             1_000,
-            false),
+            false,
+            Map.of("web2#1", 1_767_225_599_700L)),
         new MemberMessage.HeartbeatResponse(
-            129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true, false),
+            129,
+            1_767_225_600_000L,
+            "web2#1",
+            14_000,
+            "site.drl:3: unknown fact",
+            true,
+            false,
+            1_767_225_600_002L),
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
         new MemberMessage.Resign(129, "shutting down"),
@@ -325,7 +333,8 @@ class WireFormatTest {
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
             List.of(KEY.toString()),
             true,
-            HOLDS));
+            HOLDS,
+            1_767_225_599_700L));
   }
 
   private static MemberMessage.StatusSnapshot status(Element cib) {

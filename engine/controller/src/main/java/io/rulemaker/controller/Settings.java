@@ -40,9 +40,12 @@ record Settings(Options options) {
   long watchdogWaitMs(WatchdogPromise promise, boolean witnessPair) {
     WatchdogOptions watchdog = watchdog();
     // The node may already use a longer loss detection time than the one in its recorded promise.
-    long leaseMs = LossDetection.configured(options.texts::get).map(LossDetection::ms).orElse(0L);
+    long lossDetectionMs =
+        LossDetection.configured(options.texts::get).map(LossDetection::ms).orElse(0L);
     long waitMs =
-        Math.max(promise.extendedToLease(leaseMs).waitMs(witnessPair), watchdog.minWaitMs());
+        Math.max(
+            promise.extendedToLossDetection(lossDetectionMs).waitMs(witnessPair),
+            watchdog.minWaitMs());
     return watchdog.isActive() ? waitMs : 0;
   }
 

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
  * sufficient: a node is assumed to be reset only if it has reported an armed watchdog.
  *
  * @param deviceMs the timeout that the member's watchdog device confirmed
- * @param leaseMs the longest loss detection time that the member may still be using. If the
+ * @param lossDetectionMs the longest loss detection time that the member may still be using. If the
  *     configured timeout is reduced, the old value applies until the member acknowledges the
  *     change.
  */
-public record WatchdogPromise(long deviceMs, long leaseMs) {
-  /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
+public record WatchdogPromise(long deviceMs, long lossDetectionMs) {
+  /** The private node attribute that holds the promise, as {@code deviceMs/lossDetectionMs}. */
   public static final String ATTRIBUTE = WatchdogOptions.PROMISE_ATTRIBUTE;
 
   /** The attribute of the CIB root that holds the committed promises, as {@code node=promise}. */
@@ -63,14 +63,14 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
   }
 
   /** Returns a copy whose loss detection time is at least the given value, in ms. */
-  public WatchdogPromise extendedToLease(long otherLeaseMs) {
-    return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
+  public WatchdogPromise extendedToLossDetection(long otherMs) {
+    return new WatchdogPromise(deviceMs, Math.max(lossDetectionMs, otherMs));
   }
 
   /** Returns the promise with the longer of each timeout, which is safe in place of either. */
   public WatchdogPromise extendedTo(WatchdogPromise other) {
     return new WatchdogPromise(
-        Math.max(deviceMs, other.deviceMs), Math.max(leaseMs, other.leaseMs));
+        Math.max(deviceMs, other.deviceMs), Math.max(lossDetectionMs, other.lossDetectionMs));
   }
 
   /** Returns whether a wait that is derived from this promise is long enough for the other one. */
@@ -80,11 +80,11 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
 
   /** Returns how long after the start of fencing the member is certain to have reset, in ms. */
   long waitMs(boolean witnessPair) {
-    return new LossDetection(leaseMs).watchdogWaitMs(deviceMs, witnessPair);
+    return new LossDetection(lossDetectionMs).watchdogWaitMs(deviceMs, witnessPair);
   }
 
   /** Returns the value of {@link #ATTRIBUTE}. */
   public String value() {
-    return deviceMs + "/" + leaseMs;
+    return deviceMs + "/" + lossDetectionMs;
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The messages exchanged between members. Actions ({@code PerformOperation}, {@code FenceNode},
@@ -75,6 +76,7 @@ public sealed interface MemberMessage extends Message {
    * @param pendingActions the keys of the actions pending on it
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    * @param holds the resources that may be active on it, after all of its reports
+   * @param respondedMs the send time on its own clock; echoed in {@link Heartbeat}
    */
   record VoteResponse(
       long term,
@@ -91,7 +93,8 @@ public sealed interface MemberMessage extends Message {
       List<Report> reports,
       List<String> pendingActions,
       boolean recovering,
-      List<Hold> holds)
+      List<Hold> holds,
+      long respondedMs)
       implements MemberMessage {
     public VoteResponse {
       Require.name(instance, "instance");
@@ -140,8 +143,11 @@ public sealed interface MemberMessage extends Message {
    *     been sent
    * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
    * @param migrationTargets the nodes on which a live migration may activate a resource
-   * @param leaseMs the cluster-wide loss detection time, which the receivers adopt
+   * @param lossDetectionMs the cluster-wide loss detection time, which the receivers adopt
    * @param watchdogsReleased whether a committed configuration disables watchdog fencing
+   * @param respondedMs when each follower sent the last response that the leader has received, on
+   *     the follower's clock, by service instance. It shows the follower how old this heartbeat can
+   *     be.
    */
   record Heartbeat(
       long term,
@@ -153,18 +159,36 @@ public sealed interface MemberMessage extends Message {
       long statusNumber,
       List<String> fencingTargets,
       List<String> migrationTargets,
-      long leaseMs,
-      boolean watchdogsReleased)
+      long lossDetectionMs,
+      boolean watchdogsReleased,
+      Map<String, Long> respondedMs)
       implements MemberMessage {
     public Heartbeat {
-      if (!LossDetection.isValid(leaseMs)) {
-        throw new Require.InvalidFieldException("invalid loss detection time '" + leaseMs + "'");
+      if (!LossDetection.isValid(lossDetectionMs)) {
+        throw new Require.InvalidFieldException(
+            "invalid loss detection time '" + lossDetectionMs + "'");
       }
       Require.term(term, "term");
       followers = Require.all(followers, "followers");
       fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
       migrationTargets = Require.copyOrEmpty(migrationTargets, "migrationTargets");
+      respondedMs = Require.all(respondedMs, "respondedMs");
       Require.present(version, "version");
+    }
+
+    public LossDetection lossDetection() {
+      return new LossDetection(lossDetectionMs);
+    }
+
+    /**
+     * Returns until when this heartbeat counts for a follower, in ms on that follower's clock. That
+     * is at most two leases after it was sent, however long its delivery took.
+     */
+    public long validUntilMs(String instance) {
+      Long earliestSentMs = respondedMs.get(instance);
+      return earliestSentMs == null
+          ? Long.MIN_VALUE
+          : earliestSentMs + 2 * lossDetection().leaseMs();
     }
   }
 
@@ -177,6 +201,7 @@ public sealed interface MemberMessage extends Message {
    *     can
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    * @param migrationTarget whether it knows that it is the target of a live migration
+   * @param respondedMs the send time on its own clock; echoed in {@link Heartbeat}
    */
   record HeartbeatResponse(
       long term,
@@ -185,7 +210,8 @@ public sealed interface MemberMessage extends Message {
       long watchdogMs,
       String policyProblem,
       boolean recovering,
-      boolean migrationTarget)
+      boolean migrationTarget,
+      long respondedMs)
       implements MemberMessage {
     public HeartbeatResponse {
       Require.name(instance, "instance");

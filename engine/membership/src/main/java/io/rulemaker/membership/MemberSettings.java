@@ -14,9 +14,9 @@ import java.util.Map;
  * @param cluster the cluster name
  * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
- * @param leaseMs the loss detection time from this node's own file, in ms; see {@link
+ * @param lossDetectionMs the loss detection time from this node's own file, in ms; see {@link
  *     LossDetection}. It applies only while the cluster configuration sets no loss detection time.
- * @param minLeaseMs the shortest loss detection time that the bus supports, in ms
+ * @param minLossDetectionMs the shortest loss detection time that the bus supports, in ms
  * @param zone the time zone that this node records as leader if the configuration has none
  * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
  */
@@ -25,17 +25,28 @@ public record MemberSettings(
     String cluster,
     QuorumCounter.Settings quorum,
     Map<String, List<String>> addresses,
-    long leaseMs,
-    long minLeaseMs,
+    long lossDetectionMs,
+    long minLossDetectionMs,
     ZoneId zone,
     String instance) {
 
   /** Creates settings for simulated members, which have no addresses and use UTC. */
   public MemberSettings(
-      String node, String cluster, QuorumCounter.Settings quorum, long leaseMs, String instance) {
+      String node,
+      String cluster,
+      QuorumCounter.Settings quorum,
+      long lossDetectionMs,
+      String instance) {
 
     this(
-        node, cluster, quorum, Map.of(), leaseMs, LossDetection.MIN_MS, ZoneId.of("UTC"), instance);
+        node,
+        cluster,
+        quorum,
+        Map.of(),
+        lossDetectionMs,
+        LossDetection.MIN_MS,
+        ZoneId.of("UTC"),
+        instance);
   }
 
   /** Returns the initial members, as listed in the node's own file. */

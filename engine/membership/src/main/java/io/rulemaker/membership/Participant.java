@@ -17,11 +17,6 @@ public interface Participant {
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
-  /** Processes an input that has waited in a queue for {@code queuedMs} since it arrived. */
-  default List<MemberOutput> step(MemberInput input, long nowMs, long queuedMs) {
-    return step(input, nowMs);
-  }
-
   /** Returns the state that controls this node's watchdog at the given monotonic time. */
   default SelfFencing selfFencing(long nowMs) {
     return SelfFencing.NEVER;

@@ -5,7 +5,7 @@ import io.rulemaker.controller.port.SelfFencing;
 
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
- * longer than the lease period, and electing a new leader would not help. The responses are
+ * longer than the response timeout, and electing a new leader would not help. The responses are
  * processed after the step, and show whether the members still follow this leader. Heartbeats stop
  * if the step hangs.
  *
@@ -52,33 +52,28 @@ public final class StepHeartbeats {
   /**
    * Returns the heartbeat to broadcast now; call several times per lease period.
    *
-   * @return null if no step is running, the step hangs, or the member is not the leader
+   * @return null if no step is running, the step hangs, the member is not the leader, or the
+   *     cluster relies on watchdogs
    */
   public synchronized Message due(long nowMs) {
     boolean hangs = nowMs - startedMs > MAX_STEP_DURATION_MS;
-    if (!busy || last == null || hangs) {
-      return null;
-    }
-    // Nothing checks the lease or updates the fencing targets during a step, so a copy must not let
-    // a follower keep feeding its watchdog. It then reports no quorum, and is sent only if needed.
-    if (!last.watchdogsReleased() && nowMs - last.sentMs() < last.leaseMs() / 2) {
-      return null;
-    }
-    // Copies that delayed an election any longer could get healthy followers reset.
-    if (selfFences && nowMs - last.sentMs() > last.leaseMs()) {
+    // A copy does not renew a follower's lease, because it echoes no new response. It would only
+    // delay the election that must end before the followers' watchdogs expire.
+    if (!busy || last == null || hangs || selfFences) {
       return null;
     }
     return new MemberMessage.Heartbeat(
         last.term(),
         nowMs,
         last.followers(),
-        last.quorate() && last.watchdogsReleased(),
+        last.quorate(),
         last.allMembersSeen(),
         last.version(),
         last.statusNumber(),
         last.fencingTargets(),
         last.migrationTargets(),
-        last.leaseMs(),
-        last.watchdogsReleased());
+        last.lossDetectionMs(),
+        last.watchdogsReleased(),
+        last.respondedMs());
   }
 }

@@ -5,8 +5,8 @@ public final class Timers {
   /** Triggers the leader's next heartbeat. */
   public static final String HEARTBEAT = "heartbeat";
 
-  /** Fires when the leader has been silent for one lease period. */
-  public static final String LEASE = "lease";
+  /** Fires when the leader has been silent for the response timeout. */
+  public static final String LEADER_SILENT = "leader silent";
 
   /** Starts an election on a member that has no leader. */
   public static final String ELECTION = "election";

@@ -63,8 +63,7 @@ class BrokerOutageTest {
     cluster.run(10_000);
     assertEquals(List.of(), fencedNodes());
     List<String> notes = cluster.machine("a").state().notes();
-    assertTrue(
-        notes.toString().contains("reconnect through the brokers: " + node), notes::toString);
+    assertTrue(notes.toString().contains("reconnect: " + node), notes::toString);
 
     cluster.run(20_000);
     assertEquals(List.of(node), fencedNodes());
@@ -149,7 +148,8 @@ class BrokerOutageTest {
     three.run(3 * ScriptedCluster.LEASE_MS);
     assertEquals(Set.of("a"), three.nodesOf("db"));
 
-    three.run(LossDetection.DEFAULT.reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
+    three.run(
+        new LossDetection(ScriptedCluster.LEASE_MS).reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
     assertEquals(Set.of(), three.nodesOf("db"));
   }
 

@@ -10,6 +10,7 @@ import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.membership.core.MemberContext;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Corrupts the state of a node as a defect would, and tests that the node stops relying on it. */
@@ -93,7 +94,8 @@ class InvariantTest {
                 List.of(),
                 List.of(),
                 ScriptedCluster.LEASE_MS,
-                false)));
+                false,
+                Map.of())));
     cluster.run(ScriptedCluster.LEASE_MS / 10);
 
     assertEquals(List.of(), cluster.failures);
@@ -106,7 +108,7 @@ class InvariantTest {
     context.view().observeTerm(term);
     context.disk().vote(term, problem -> {});
     cluster.toleratesFailures = true;
-    cluster.machine(node).step(new MemberInput.TimerFired(Timers.LEASE));
+    cluster.machine(node).step(new MemberInput.TimerFired(Timers.LEADER_SILENT));
   }
 
   private Object participant(String node) {

@@ -333,7 +333,7 @@ class LeaderLossTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.nodesOf("db").iterator().next();
     cluster.performed.clear();
-    cluster.exitDetectionMs = 500; // The service restarts before the other members detect its exit.
+    cluster.detectionMs = 500; // The service restarts before the other members detect its exit.
     cluster.machine(place).kill();
     cluster.machine(place).start();
     cluster.settle();

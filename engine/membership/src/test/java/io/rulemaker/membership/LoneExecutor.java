@@ -90,7 +90,8 @@ final class LoneExecutor {
             List.of(),
             List.of(),
             1_000,
-            false));
+            false,
+            Map.of()));
   }
 
   String instance() {

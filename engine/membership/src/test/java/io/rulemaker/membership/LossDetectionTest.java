@@ -101,6 +101,6 @@ class LossDetectionTest {
   }
 
   private List<Long> timeouts() {
-    return cluster.virtual.all().stream().map(each -> each.service().lossDetectionMs()).toList();
+    return cluster.virtual.all().stream().map(each -> each.service().lossDetection().ms()).toList();
   }
 }

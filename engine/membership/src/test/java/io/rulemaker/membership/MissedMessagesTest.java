@@ -8,6 +8,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.MemberInput.MessageReceived;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +90,8 @@ class MissedMessagesTest {
         List.of(),
         List.of(),
         1_000,
-        false);
+        false,
+        Map.of());
   }
 
   /** Without the rejection, the leader would wait for the result until the operation times out. */

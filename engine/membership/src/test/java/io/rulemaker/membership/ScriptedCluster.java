@@ -31,7 +31,9 @@ import java.util.function.BooleanSupplier;
  * random events. Records the outputs of its members for assertions.
  */
 final class ScriptedCluster implements Watcher {
-  static final long LEASE_MS = LossDetection.DEFAULT.ms();
+  /** The loss detection time of the nodes, which is short enough to be their lease too. */
+  static final long LEASE_MS = 1_000;
+
   static final long ISOLATION_TIMEOUT_MS = 30_000;
   private static final long START_MS = 1_767_225_600_000L;
   private static final PolicySet POLICIES = PolicySet.builtIn();
@@ -85,8 +87,8 @@ final class ScriptedCluster implements Watcher {
   /** The duration of a stop, in ms. */
   long stopMs = 10;
 
-  /** The time that members take to detect that another member's process has exited, in ms. */
-  long exitDetectionMs = 20;
+  /** The time that the bus takes to report a silent node as lost, in ms. */
+  long detectionMs = 20;
 
   final VirtualCluster virtual;
 
@@ -106,8 +108,8 @@ final class ScriptedCluster implements Watcher {
     }
 
     @Override
-    public long exitDetectionMs() {
-      return exitDetectionMs;
+    public long lossMs(LossDetection timeout) {
+      return timeout.ms() > LEASE_MS ? timeout.ms() : detectionMs;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberInput.MessageReceived;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,20 @@ class StandingTest {
   private static final ConfigurationVersion VERSION = ConfigurationVersion.OLDEST;
 
   @Test
-  void countsHeartbeatFromItsArrivalInTheQueue() {
+  void countsHeartbeatFromTheResponseThatItEchoes() {
+    Member b = follower(Map.of("b-1", 100L), 1_900);
+
+    assertEquals(Standing.COUNTED_ON, b.selfFencing(2_100).standing());
+    assertEquals(Standing.ALONE, b.selfFencing(2_101).standing());
+  }
+
+  @Test
+  void ignoresTheResponseOfAnEarlierInstance() {
+    assertEquals(Standing.ALONE, follower(Map.of("b-0", 100L), 100).selfFencing(100).standing());
+  }
+
+  /** Returns a member that has received its first heartbeat at the given time. */
+  private static Member follower(Map<String, Long> respondedMs, long arrivalMs) {
     QuorumCounter.Settings quorum =
         new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
     Member b =
@@ -30,11 +44,9 @@ class StandingTest {
     b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =
         new MemberMessage.Heartbeat(
-            64, 0, NODES, true, true, VERSION, 0, List.of(), List.of(), 1_000, false);
+            64, 0, NODES, true, true, VERSION, 0, List.of(), List.of(), 1_000, false, respondedMs);
 
-    b.step(new MessageReceived("a", heartbeat), 900, 800);
-
-    assertEquals(Standing.COUNTED_ON, b.selfFencing(1_100).standing());
-    assertEquals(Standing.ALONE, b.selfFencing(1_101).standing());
+    b.step(new MessageReceived("a", heartbeat), arrivalMs);
+    return b;
   }
 }

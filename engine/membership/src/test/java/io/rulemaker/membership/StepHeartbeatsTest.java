@@ -1,13 +1,13 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.port.SelfFencing;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a leader keeps sending heartbeats while a step takes longer than the lease period. */
@@ -15,10 +15,6 @@ class StepHeartbeatsTest {
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
 
   private static MemberMessage.Heartbeat heartbeatIn(long term) {
-    return heartbeatIn(term, true);
-  }
-
-  private static MemberMessage.Heartbeat heartbeatIn(long term, boolean watchdogsReleased) {
     return new MemberMessage.Heartbeat(
         term,
         1_000,
@@ -30,7 +26,8 @@ class StepHeartbeatsTest {
         List.of("d"),
         List.of(),
         1_000,
-        watchdogsReleased);
+        true,
+        Map.of("b-1", 900L));
   }
 
   @Test
@@ -51,20 +48,20 @@ class StepHeartbeatsTest {
 
   @Test
   void doesNotKeepWatchdogsOfFollowersFed() {
-    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64, false)));
-    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
+    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.ENDING);
 
-    assertNull(stepHeartbeats.due(1_300), "a short step must not look like a loss of quorum");
-    assertFalse(((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).quorate());
+    MemberMessage.Heartbeat copy = (MemberMessage.Heartbeat) stepHeartbeats.due(1_700);
+
+    assertEquals(heartbeatIn(64).validUntilMs("b-1"), copy.validUntilMs("b-1"));
   }
 
   @Test
   void letsFollowersElectAnotherLeaderBeforeTheirWatchdogsExpire() {
-    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64, false)));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.REQUIRED);
 
-    assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(2_000));
-    assertNull(stepHeartbeats.due(2_001));
+    assertNull(stepHeartbeats.due(1_700));
   }
 
   @Test
@@ -82,7 +79,8 @@ class StepHeartbeatsTest {
             List.of(),
             List.of(),
             1_000,
-            false);
+            false,
+            Map.of());
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
     assertEquals(

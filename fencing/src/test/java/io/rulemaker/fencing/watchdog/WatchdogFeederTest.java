@@ -200,7 +200,7 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
     feeder.join();
 
-    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, false, LossDetection.DEFAULT), 0);
+    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, false, new LossDetection(1_000)), 0);
 
     assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
     assertTrue(newProcess().appliedTimeoutMs().isEmpty());
@@ -244,12 +244,14 @@ class WatchdogFeederTest {
   }
 
   private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
-    feeder.tick(new SelfFencing(mode, Standing.COUNTED_ON, false, LossDetection.DEFAULT), queuedMs);
+    feeder.tick(
+        new SelfFencing(mode, Standing.COUNTED_ON, false, new LossDetection(1_000)), queuedMs);
     return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
-    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, false, LossDetection.DEFAULT), queuedMs);
+    feeder.tick(
+        new SelfFencing(Mode.REQUIRED, standing, false, new LossDetection(1_000)), queuedMs);
     return written();
   }
 

@@ -15,6 +15,8 @@ import io.rulemaker.scenarios.StepAction.ChangeTickets;
 import io.rulemaker.scenarios.StepAction.CleanUp;
 import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.DiskContent;
+import io.rulemaker.scenarios.StepAction.Disturb;
+import io.rulemaker.scenarios.StepAction.DisturbanceType;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
 import io.rulemaker.scenarios.StepAction.FlapLinks;
@@ -79,6 +81,9 @@ record StepRunner(
       }
       if (action instanceof FlapLinks a) {
         return flapLinks(a);
+      }
+      if (action instanceof Disturb a) {
+        return disturb(a);
       }
       if (action instanceof Wait a) {
         happened.accept("waiting for " + a.ms() / 1000 + " s");
@@ -217,6 +222,29 @@ record StepRunner(
     cluster.run(action.upMs());
     applyToNetwork(cut);
     return 0;
+  }
+
+  private long disturb(Disturb action) throws InapplicableStepException {
+    List<String> nodes = action.nodes().isEmpty() ? List.copyOf(cluster.up()) : action.nodes();
+    String what =
+        switch (action.type()) {
+          case PAUSE -> "paused";
+          case SERVICE_PAUSE -> "node service paused";
+          case BLACKOUT -> "disconnected";
+        };
+    SimulatedNetwork network = cluster.virtual().network();
+    for (SimulatedMachine machine : up(nodes, what + " for " + action.forMs() + " ms")) {
+      Runnable end;
+      if (action.type() == DisturbanceType.BLACKOUT) {
+        network.isolate(machine.name());
+        end = () -> network.reconnect(machine.name());
+      } else {
+        machine.freeze(true, action.type() == DisturbanceType.PAUSE);
+        end = () -> machine.freeze(false, true);
+      }
+      cluster.virtual().time().after(action.forMs(), end);
+    }
+    return action.forMs() + MARGIN_MS;
   }
 
   /** Checks that the nodes belong to this cluster and joins their names with commas. */

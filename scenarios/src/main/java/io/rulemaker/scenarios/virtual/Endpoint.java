@@ -2,12 +2,14 @@ package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork.Receiver;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,14 +25,14 @@ public final class Endpoint {
   private final Receiver receiver;
   private final long joinOrder;
   private final Set<Endpoint> view = new LinkedHashSet<>();
-  private final Map<Endpoint, Boolean> pendingChanges = new HashMap<>();
+  private final Map<Endpoint, TaskTimer.Timer> pendingChanges = new HashMap<>();
   private List<Endpoint> viewBeforeIsolation = List.of();
   private boolean attached = true;
   private boolean viewUpdatePending;
   private boolean brokersDisconnected;
   private boolean leads;
   private long views;
-  private long cancellations;
+  private long brokerOutages;
 
   Endpoint(
       SimulatedNetwork network,
@@ -141,8 +143,14 @@ public final class Endpoint {
     }
   }
 
-  private long lossDetectionMs() {
-    return network.remainingGraceMs() + random.lossMs(receiver.lossDetectionMs());
+  /** Returns how long this endpoint takes to report a silent endpoint as lost, in ms. */
+  long lossDetectionMs() {
+    return network.remainingGraceMs() + random.lossMs(receiver.lossDetection()) + brokerSlackMs();
+  }
+
+  /** Returns the additional time that Kafka clients get to reconnect, in ms. */
+  private long brokerSlackMs() {
+    return topology.usesBrokers() ? receiver.lossDetection().leaseMs() : 0;
   }
 
   /** Updates the view without a detection delay. */
@@ -160,23 +168,22 @@ public final class Endpoint {
   /** Detects a change in another endpoint's reachability after a delay. */
   void detectChange(Endpoint other, long delayMs) {
     boolean reachable = receivesFrom(other);
-    if (network.isViewFrozen(machine)
-        || isDisconnectedFromBrokers()
-        || reachable == pendingChanges.getOrDefault(other, view.contains(other))) {
+    if (network.isViewFrozen(machine) || isDisconnectedFromBrokers()) {
       return;
     }
-    pendingChanges.put(other, reachable);
-    long generation = cancellations;
-    time.after(
-        delayMs,
-        () -> {
-          if (attached
-              && generation == cancellations
-              && pendingChanges.getOrDefault(other, !reachable) == reachable) {
+    // A paused service detects nothing, and does not count its pause as the silence of others.
+    if (reachable == sees(other) || !receiver.responds()) {
+      Optional.ofNullable(pendingChanges.remove(other)).ifPresent(TaskTimer.Timer::cancel);
+    } else if (!pendingChanges.containsKey(other)) {
+      Runnable change =
+          () -> {
             pendingChanges.remove(other);
-            apply(other, reachable);
-          }
-        });
+            if (attached) {
+              apply(other, reachable);
+            }
+          };
+      pendingChanges.put(other, time.after(delayMs, change));
+    }
   }
 
   /**
@@ -192,7 +199,14 @@ public final class Endpoint {
    */
   void loseBrokers() {
     cancelPendingChanges();
-    time.after(receiver.lossDetectionMs(), this::checkBrokers);
+    long outage = ++brokerOutages;
+    time.after(
+        receiver.lossDetection().ms() + brokerSlackMs(),
+        () -> {
+          if (outage == brokerOutages) {
+            checkBrokers();
+          }
+        });
   }
 
   /** Rebuilds the view if the connection to the brokers has been lost or restored. */
@@ -217,8 +231,8 @@ public final class Endpoint {
   }
 
   private void cancelPendingChanges() {
+    pendingChanges.values().forEach(TaskTimer.Timer::cancel);
     pendingChanges.clear();
-    cancellations++;
   }
 
   /** Keeps the endpoints in the view that may still be reconnecting after a broker outage. */

@@ -20,6 +20,9 @@ public final class MessageDelivery {
   /** The number of recent messages that are retained for tests and fuzzers. */
   private static final int MAX_RETAINED_MESSAGES = 300;
 
+  /** The longest time to replace a stalled connection once its link works again, in ms. */
+  private static final int MAX_RECONNECT_MS = 250;
+
   private final NetworkTopology topology;
   private final VirtualTime time;
   private final RandomChoices random;
@@ -165,8 +168,10 @@ public final class MessageDelivery {
                 Comparator.comparingLong(
                     channel -> channel.from.joinOrder() * 100_000 + channel.to.joinOrder()))
             .toList();
-    channels.forEach(
-        channel -> held.remove(channel).forEach(delivery -> scheduleDelivery(channel, delivery)));
+    for (Channel channel : channels) {
+      lastArrivalMs.merge(channel, time.nowMs() + random.between(0, MAX_RECONNECT_MS), Math::max);
+      held.remove(channel).forEach(delivery -> scheduleDelivery(channel, delivery));
+    }
   }
 
   /** Discards the held messages from and to an endpoint. */

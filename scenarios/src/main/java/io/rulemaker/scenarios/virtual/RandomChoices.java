@@ -70,22 +70,22 @@ public class RandomChoices {
     return skewedLow(300, 4_000);
   }
 
-  /** Returns how long a member takes to detect that another member's process has exited, in ms. */
-  public long exitDetectionMs() {
-    return between(20, 400);
-  }
-
   /** Returns how long a machine takes to boot after a reset, in ms; negative if it stays off. */
   public long rebootMs() {
     return between(2_000, 12_000);
   }
 
+  /** Returns the loss detection time of the nodes if the configuration sets none. */
+  public LossDetection lossDetection() {
+    return LossDetection.DEFAULT;
+  }
+
   /**
-   * Returns how long a member with the given loss detection time takes to detect an unresponsive
-   * peer, in ms.
+   * Returns how long after a peer has fallen silent the bus reports it as lost, in ms. The bus
+   * counts from the last heartbeat, which came a little earlier.
    */
-  public long lossMs(long timeoutMs) {
-    return timeoutMs * between(40, 95) / 100;
+  public long lossMs(LossDetection timeout) {
+    return timeout.ms() - between(0, (int) (timeout.ms() - timeout.toleratedMs()) / 2);
   }
 
   /** Returns how long a message between two members takes, in ms. */
@@ -98,6 +98,9 @@ public class RandomChoices {
    * fixed durations for operations and failure detection.
    */
   public static class None extends RandomChoices {
+    /** A shorter {@link Timing#lossMs} speeds up only the bus, not the member protocol. */
+    private static final long MIN_FIXED_LOSS_DETECTION_MS = 1_000;
+
     private final Timing timing;
 
     public None(Timing timing) {
@@ -152,14 +155,13 @@ public class RandomChoices {
     }
 
     @Override
-    public long lossMs(long timeoutMs) {
-      boolean raised = timeoutMs > LossDetection.DEFAULT.ms();
-      return raised ? Math.max(timing.lossMs(), timeoutMs) : timing.lossMs();
+    public LossDetection lossDetection() {
+      return new LossDetection(Math.max(timing.lossMs(), MIN_FIXED_LOSS_DETECTION_MS));
     }
 
     @Override
-    public long exitDetectionMs() {
-      return timing.lossMs();
+    public long lossMs(LossDetection timeout) {
+      return timeout.equals(lossDetection()) ? timing.lossMs() : timeout.ms();
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.voter.Member;
-import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,7 +58,7 @@ public final class SimulatedMachine {
   private int bootCount;
   private boolean broken;
   private int powerLocks;
-  private long localLossDetectionMs = LossDetection.DEFAULT.ms();
+  private long localLossDetectionMs;
 
   /**
    * Creates a machine that is powered off.
@@ -79,6 +78,7 @@ public final class SimulatedMachine {
     this.name = name;
     this.votes = votes;
     this.random = random;
+    this.localLossDetectionMs = random.lossDetection().ms();
     this.disk = new SimulatedDisk(cluster.time(), random.split(), document);
     this.watchdog = new SimulatedWatchdog(this, random.split());
     this.clockErrorMs = random.percent(50) ? 0 : random.between(-3_000, 3_000);

@@ -47,8 +47,7 @@ public final class SimulatedNetwork {
     /** Returns whether the service is responsive. A paused process is not. */
     boolean responds();
 
-    /** Returns this service's loss detection time, in ms. */
-    long lossDetectionMs();
+    LossDetection lossDetection();
   }
 
   public SimulatedNetwork(VirtualTime time, RandomChoices random, Trace trace) {
@@ -79,12 +78,12 @@ public final class SimulatedNetwork {
     return end;
   }
 
-  /** Removes an endpoint. The others detect a graceful exit sooner than a crash. */
+  /** Removes an endpoint. The others cannot tell a crash from a silence. */
   void remove(Endpoint end, boolean graceful) {
     endpoints.remove(end);
     delivery.discardHeld(end);
     for (Endpoint other : endpoints) {
-      other.detectChange(end, graceful ? random.between(1, 20) : random.exitDetectionMs());
+      other.detectChange(end, graceful ? random.between(1, 20) : other.lossDetectionMs());
     }
   }
 
@@ -159,7 +158,7 @@ public final class SimulatedNetwork {
   public void interruptBrokers(SortedMap<String, Long> durationsMs, boolean losesData) {
     long outageMs = Collections.min(durationsMs.values());
     long timeoutMs =
-        endpoints.stream().mapToLong(end -> end.receiver().lossDetectionMs()).max().orElse(0);
+        endpoints.stream().mapToLong(end -> end.receiver().lossDetection().ms()).max().orElse(0);
     if (outageMs > timeoutMs / 2) {
       long deadlineMs = time.nowMs() + outageMs + new LossDetection(timeoutMs).reconnectMs();
       reconnectDeadlineMs = Math.max(reconnectDeadlineMs, deadlineMs);

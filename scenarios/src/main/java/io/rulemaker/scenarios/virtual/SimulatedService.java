@@ -135,8 +135,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   @Override
-  public long lossDetectionMs() {
-    return member.lossDetection().ms();
+  public LossDetection lossDetection() {
+    return member.lossDetection();
   }
 
   @Override

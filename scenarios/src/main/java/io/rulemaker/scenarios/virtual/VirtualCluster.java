@@ -203,7 +203,7 @@ public final class VirtualCluster {
   public long lossDetectionMs() {
     return all().stream()
         .filter(SimulatedMachine::serves)
-        .mapToLong(machine -> machine.service().lossDetectionMs())
+        .mapToLong(machine -> machine.service().lossDetection().ms())
         .max()
         .orElse(LossDetection.DEFAULT.ms());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,8 +43,8 @@ class SimulatedNetworkTest {
     }
 
     @Override
-    public long lossDetectionMs() {
-      return 1_000;
+    public LossDetection lossDetection() {
+      return new LossDetection(1_000);
     }
 
     @Override

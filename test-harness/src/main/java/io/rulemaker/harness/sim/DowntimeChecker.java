@@ -90,7 +90,7 @@ final class DowntimeChecker {
     long fromMs = builder.build().fromMs();
     if (fromMs >= 0) {
       Timeline saved = builder.checkpoint(fromMs);
-      builder = new TimelineBuilder(service.lossDetectionMs());
+      builder = new TimelineBuilder(service.lossDetection().ms());
       builder.resume(saved);
     }
   }
@@ -112,7 +112,7 @@ final class DowntimeChecker {
 
   private void take(Reply.Recorded page) {
     position = page;
-    builder.setFailureDetectionMs(service.lossDetectionMs());
+    builder.setFailureDetectionMs(service.lossDetection().ms());
     for (Recording line : page.lines()) {
       builder.take(line);
       if (line instanceof Recording.SegmentBegun segment) {

@@ -28,9 +28,13 @@ final class RandomSettings {
         votes, twoNode, waitForAll, tieBreaker, null, windowMs, downscale);
   }
 
-  /** Returns a random initial loss detection time, which is the default 55% of the time. */
+  /** Returns a random initial loss detection time, most often 1 s or the default. */
   static LossDetection initialTimeout(RandomChoices random) {
-    return random.percent(55) ? LossDetection.DEFAULT : anyTimeout(random);
+    // With a short time, more of the random faults last long enough to cause a failover.
+    if (random.percent(40)) {
+      return new LossDetection(1_000);
+    }
+    return random.percent(40) ? LossDetection.DEFAULT : anyTimeout(random);
   }
 
   /** Returns a random loss detection time between 0.5 and 10 seconds. */

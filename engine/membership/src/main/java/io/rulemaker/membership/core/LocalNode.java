@@ -61,8 +61,18 @@ public final class LocalNode {
     return lease;
   }
 
+  /** Returns the current {@link LossDetection#leaseMs}. */
   public long leaseMs() {
+    return lease.timeout().leaseMs();
+  }
+
+  public long lossDetectionMs() {
     return lease.timeout().ms();
+  }
+
+  /** Returns the current {@link LossDetection#responseTimeoutMs}. */
+  public long responseTimeoutMs() {
+    return lease.timeout().responseTimeoutMs();
   }
 
   /** Returns the cluster options in a CIB, evaluated at the time of this step. */
@@ -73,7 +83,7 @@ public final class LocalNode {
   /** Returns the loss detection time set in a CIB, or that of node.yaml if the CIB sets none. */
   public LossDetection lossDetection(Element cib) {
     return LossDetection.configured(options(cib)::value)
-        .orElse(new LossDetection(settings.leaseMs()));
+        .orElse(new LossDetection(settings.lossDetectionMs()));
   }
 
   /** Returns the time left to wait for other nodes to start, in ms ({@code dc-deadtime}, L-2). */

@@ -7,19 +7,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * The grace period of nodes that the brokers report as present, but that have not joined the
- * leader. Such a node may be healthy: nodes reconnect at different times after a broker outage, and
- * the failure of one broker blocks the messages of only some nodes.
+ * The grace period of nodes that the bus reports as present, but that have not joined the leader.
+ * Such a node may be healthy. An election is shorter than the loss detection time, so a member may
+ * miss it during a disturbance. With Kafka, nodes also reconnect at different times after a broker
+ * outage, and the failure of one broker blocks the messages of only some nodes.
  *
  * <p>A grace period continues across terms, so that repeated elections cannot prolong it.
  */
 public final class ReconnectGrace {
   private final LocalNode self;
   private final Map<String, Long> deadlinesMs = new HashMap<>();
+
+  /** Until when each member that missed an election may still vote, in ms. */
+  private final Map<String, Long> voteDeadlinesMs = new TreeMap<>();
+
   private final Set<String> seen = new HashSet<>();
   private List<String> present = List.of();
+  private boolean brokered;
   private boolean isolated;
 
   /** Until when the nodes that were never seen count as present, in ms. */
@@ -31,7 +38,8 @@ public final class ReconnectGrace {
 
   /** Records the present nodes. The end of an outage restarts every grace period. */
   public void update(ClusterView view) {
-    present = view.brokered() ? view.members() : List.of();
+    present = view.members();
+    brokered = view.brokered();
     seen.addAll(present);
     if (isolated && !view.cutOff()) {
       deadlinesMs.clear();
@@ -41,19 +49,42 @@ public final class ReconnectGrace {
     isolated = view.cutOff();
   }
 
-  /** Forgets the periods that ended long ago, because their nodes may have joined other leaders. */
-  public void beginTerm() {
-    long longAgoMs = self.nowMs() - graceMs();
-    deadlinesMs.values().removeIf(deadlineMs -> deadlineMs < longAgoMs);
+  /** Records that a connected leader has exceeded the response timeout, and gets no more time. */
+  public void recordHang(String member) {
+    voteDeadlinesMs.put(member, self.nowMs());
   }
 
   /**
-   * Returns the nodes that are within their grace period, which begins when a node is first found
-   * to be both missing and present.
+   * Begins the grace period of the members that missed an election. Forgets the periods that ended
+   * long ago, because their nodes may have joined other leaders.
+   *
+   * @param late the connected members that have not voted
+   * @param electionMs the monotonic time at which the election began
+   */
+  public void beginTerm(List<String> late, long electionMs) {
+    long longAgoMs = self.nowMs() - graceMs();
+    deadlinesMs.values().removeIf(deadlineMs -> deadlineMs < longAgoMs);
+    voteDeadlinesMs.values().removeIf(deadlineMs -> deadlineMs < longAgoMs);
+    late.forEach(node -> voteDeadlinesMs.putIfAbsent(node, electionMs + self.responseTimeoutMs()));
+  }
+
+  /** Returns the connected members that missed an election and are within their grace period. */
+  public List<String> lateVoters() {
+    return voteDeadlinesMs.keySet().stream()
+        .filter(node -> present.contains(node) && self.nowMs() < voteDeadlinesMs.get(node))
+        .toList();
+  }
+
+  /**
+   * Returns the nodes that may be waiting for a broker. Their grace period begins when they are
+   * first found to be both missing and present.
    *
    * @param missing all nodes that may be running resources and have not joined the leader
    */
   public List<String> reconnecting(Collection<String> missing) {
+    if (!brokered) {
+      return List.of();
+    }
     deadlinesMs.keySet().retainAll(missing);
     List<String> candidates = missing.stream().filter(this::isPresent).toList();
     long deadlineMs = self.nowMs() + graceMs();

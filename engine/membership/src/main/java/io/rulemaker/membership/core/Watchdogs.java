@@ -74,6 +74,11 @@ public final class Watchdogs {
     return migrationTarget;
   }
 
+  /** Returns whether others may wait for a reset that this member postpones while it is idle. */
+  public boolean postponesResetWhileIdle() {
+    return deviceMs > 0 && mode() != Mode.OFF && !migrationTarget;
+  }
+
   public Mode mode() {
     if (canBothBeQuorate()) {
       return Mode.OFF;

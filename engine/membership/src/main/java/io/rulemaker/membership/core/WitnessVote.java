@@ -154,6 +154,11 @@ public final class WitnessVote {
     return observed != null && self.nowMs() - observed.sentMs() <= 3 * leaseMs();
   }
 
+  /** Returns whether the witness has not responded within the response timeout. */
+  public boolean isLost() {
+    return observed == null || self.nowMs() - observed.sentMs() > self.responseTimeoutMs();
+  }
+
   /** Returns whether the witness recently reported that another member holds its vote. */
   public boolean isHeldByAnother() {
     return isObservedRecently() && observed.heldMs() > 0 && !self.name().equals(observed.holder());

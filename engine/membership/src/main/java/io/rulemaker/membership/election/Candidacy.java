@@ -147,7 +147,7 @@ public final class Candidacy {
    * <p>The number of rounds doubles if a quorum is connected but has not voted yet, or if a member
    * is slow or was asked late and would otherwise be fenced. Further rounds follow while the
    * followers of a failed leader are still switching over, or while votes needed for quorum are
-   * being persisted.
+   * being persisted, or while the missing votes may only be delayed by a disturbance.
    */
   private boolean needsAnotherRound(Election election) {
     int usual = witness.address() == null ? 1 : 2;
@@ -157,8 +157,17 @@ public final class Candidacy {
             || (!election.hasQuorum() && quorum.isConnected());
     return election.rounds() < (promising ? 2 * usual : usual)
         || election.areFollowersDefecting()
+        || mayQuorumBeDisturbed(election)
         || (election.needsPendingVotes()
             && self.nowMs() - election.requestedMs() < MAX_DISK_WAIT_MS);
+  }
+
+  /** Returns whether leading now would apply no-quorum-policy before the voters count as lost. */
+  private boolean mayQuorumBeDisturbed(Election election) {
+    boolean awaitsWitness =
+        election.needsWitness() && !witness.hasResponded(election.term()) && !witness.isLost();
+    return (awaitsWitness || (!election.hasQuorum() && quorum.isConnected()))
+        && self.nowMs() - election.requestedMs() < self.responseTimeoutMs() - self.leaseMs();
   }
 
   /**

@@ -22,11 +22,14 @@ public final class ElectionTimer {
   /** How many elections in a row may fail before the members back off. */
   private static final int IMMEDIATE_ELECTIONS = 2;
 
-  /** Limits the backoff of the most senior member to four lease periods. */
+  /** Limits the backoff of the most senior member to four loss detection times. */
   private static final int MAX_DOUBLINGS = 2;
 
-  /** How long a leadership must last for its election to count as successful, in lease periods. */
-  private static final int STABLE_LEASES = 3;
+  /**
+   * How long a leadership must last for its election to count as successful, in loss detection
+   * times.
+   */
+  private static final int STABLE_PERIODS = 3;
 
   private final LocalNode self;
   private final Disk disk;
@@ -63,7 +66,7 @@ public final class ElectionTimer {
   public void recordLeaderFound() {
     hasSeenLeader = true;
     lostLeader = null;
-    stableMs = Math.min(stableMs, self.nowMs() + STABLE_LEASES * self.leaseMs());
+    stableMs = Math.min(stableMs, self.nowMs() + STABLE_PERIODS * self.lossDetectionMs());
     restart();
   }
 
@@ -98,9 +101,17 @@ public final class ElectionTimer {
         || view.members().size() == 1) {
       return 0;
     }
-    long baseMs = self.leaseMs() << doublings;
+    long baseMs = self.lossDetectionMs() << doublings;
     int position = view.members().indexOf(self.name());
     return position <= 0 ? baseMs : baseMs + baseMs * position / view.members().size();
+  }
+
+  /**
+   * Returns how long a member that has voted waits for its candidate, in ms. A busy candidate gets
+   * the loss detection time, unless that could get healthy members reset.
+   */
+  public long voteTimeoutMs() {
+    return Math.max(2 * self.leaseMs(), watchdog.isReliedUpon() ? 0 : self.lossDetectionMs());
   }
 
   /** Restarts the election delay, because this member has campaigned or voted. */

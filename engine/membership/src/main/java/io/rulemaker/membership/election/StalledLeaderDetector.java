@@ -14,8 +14,11 @@ import java.util.List;
  * check, its followers would never elect another leader.
  */
 public final class StalledLeaderDetector {
-  /** How long the leader may be stalled before this member campaigns, in lease periods. */
-  private static final long WAIT_LEASES = 3;
+  /**
+   * How long the leader may be stalled before this member campaigns: in leases if it has no quorum,
+   * and otherwise in loss detection times, because its disk may only be slow.
+   */
+  private static final long WAIT_PERIODS = 3;
 
   /**
    * The limit of the exponential backoff between attempts. The backoff is needed because connected
@@ -51,7 +54,8 @@ public final class StalledLeaderDetector {
       stalledAt = heartbeat;
       sinceMs = self.nowMs();
     }
-    long waitMs = (WAIT_LEASES * self.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
+    long periodMs = heartbeat.quorate() ? self.lossDetectionMs() : self.leaseMs();
+    long waitMs = (WAIT_PERIODS * periodMs) << Math.min(attempts, MAX_DOUBLINGS);
     if (self.nowMs() - sinceMs < waitMs) {
       return false;
     }

@@ -231,8 +231,8 @@ public final class Takeover {
    */
   public long timeoutMs() {
     return hasStatus()
-        ? self.leaseMs()
-        : Math.max(self.leaseMs(), self.remainingDeadtimeMs(disk.durable().cib()));
+        ? self.lossDetectionMs()
+        : Math.max(self.lossDetectionMs(), self.remainingDeadtimeMs(disk.durable().cib()));
   }
 
   /** Returns the members that are assumed down only because of {@code startup-fencing=false}. */

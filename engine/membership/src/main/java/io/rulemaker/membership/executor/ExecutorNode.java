@@ -110,7 +110,7 @@ public final class ExecutorNode implements Participant {
     this.members = new KnownMembers(settings.members());
     this.requests = new ClientRequests(out, settings.instance());
     this.timeoutMs = timeoutMs;
-    this.lease = new Lease(out, new LossDetection(settings.leaseMs()));
+    this.lease = new Lease(out, new LossDetection(settings.lossDetectionMs()));
     long promised = document == null ? 0 : document.promised();
     this.disk =
         new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
@@ -324,7 +324,7 @@ public final class ExecutorNode implements Participant {
       minorityLeaders.add(sender);
     }
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
-      if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
+      if (heartbeat.quorate() && nowMs - lastHeartbeatMs > isolationTimeoutMs()) {
         // This node has already accepted a higher term than the sender's, but has no leader in that
         // term. Report the term so that the sender starts a re-election.
         out.send(sender, registration(disk.promised()));
@@ -336,7 +336,7 @@ public final class ExecutorNode implements Participant {
       handleLeaderLoss();
       leader = sender;
     }
-    lease.use(new LossDetection(heartbeat.leaseMs()), nowMs);
+    lease.use(heartbeat.lossDetection(), nowMs);
     // A node that cannot persist the term cannot register, so the leader will consider it lost.
     if (!promiseFailed || acceptsLeaderTerm(heartbeat.term())) {
       endIsolation();
@@ -355,7 +355,9 @@ public final class ExecutorNode implements Participant {
       }
     } else {
       repeatLeaveRequest();
-      reports.dueForResend(nowMs, heartbeat.leaseMs() / 2).forEach(each -> out.send(sender, each));
+      reports
+          .dueForResend(nowMs, lease.timeout().leaseMs() / 2)
+          .forEach(each -> out.send(sender, each));
     }
   }
 
@@ -363,7 +365,12 @@ public final class ExecutorNode implements Participant {
     lastHeartbeatMs = nowMs;
     leavingWithoutLeader = false;
     resources.resumeControl();
-    out.timer(ISOLATION_TIMER, timeoutMs);
+    out.timer(ISOLATION_TIMER, isolationTimeoutMs());
+  }
+
+  /** Returns the configured timeout, unless a tolerated disturbance could outlast it, in ms. */
+  private long isolationTimeoutMs() {
+    return Math.max(timeoutMs, lease.timeout().responseTimeoutMs());
   }
 
   private boolean acceptsLeaderTerm(long term) {
@@ -376,7 +383,7 @@ public final class ExecutorNode implements Participant {
         out.note(
             "Cannot persist the leader's term, so this executor cannot accept actions: " + problem);
         // Without fencing, only this stop precedes the recovery of the resources elsewhere.
-        out.timer(ISOLATION_TIMER, Math.min(timeoutMs, 2 * lease.timeout().ms()));
+        out.timer(ISOLATION_TIMER, Math.min(timeoutMs, 2 * lease.timeout().leaseMs()));
       }
       promiseFailed = true;
       return;
@@ -396,7 +403,7 @@ public final class ExecutorNode implements Participant {
         "an executor registers only in the term on its disk",
         disk.promised(),
         disk.durable().promised());
-    registrationDueMs = nowMs + lease.timeout().ms() / 2;
+    registrationDueMs = nowMs + lease.timeout().leaseMs() / 2;
     out.send(leader, registration(disk.promised()));
   }
 
@@ -480,7 +487,8 @@ public final class ExecutorNode implements Participant {
     String reason =
         promiseFailed
             ? "The leader's term still cannot be persisted"
-            : "No quorate leader has been connected for %d s".formatted(timeoutMs / 1000);
+            : "No quorate leader has been connected for %d s"
+                .formatted(isolationTimeoutMs() / 1000);
     out.note("%s; applying no-quorum-policy '%s'".formatted(reason, noQuorumPolicy));
     switch (noQuorumPolicy) {
       case "stop" -> resources.shutDown(Task.STOP);
@@ -494,7 +502,7 @@ public final class ExecutorNode implements Participant {
 
   private void handleClientRequest(long request, Command command) {
     String executor = "executor '" + settings.node() + "' ";
-    boolean isolated = nowMs - lastHeartbeatMs >= timeoutMs;
+    boolean isolated = nowMs - lastHeartbeatMs >= isolationTimeoutMs();
     if (leader != null && registered) {
       requests.forward(request, command, leader);
     } else if (isolated && command.requestsShutdownOf(settings.node())) {

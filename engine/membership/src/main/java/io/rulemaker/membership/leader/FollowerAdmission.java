@@ -117,7 +117,7 @@ public final class FollowerAdmission {
     if (term.followers().has(node)) {
       fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
-    term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
+    term.followers().add(node, vote, Followers.LONG_AGO_MS);
     registry.admit(node, vote);
     quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
     partition.count();

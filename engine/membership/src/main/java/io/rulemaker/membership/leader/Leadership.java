@@ -160,7 +160,7 @@ public record Leadership(
     admission.inviteExecutors();
     term().broadcastHeartbeat();
     promises.recordOwn().ifPresent(loop::submitPromise);
-    for (String node : promises.extendToLease()) {
+    for (String node : promises.extendToLossDetection()) {
       promises.extendInStatus(node).ifPresent(loop::submitPromise);
     }
     replication.progress().resend();

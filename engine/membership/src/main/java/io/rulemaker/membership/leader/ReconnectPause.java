@@ -12,6 +12,7 @@ import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Pauses the leader's decisions while a node is within its {@link ReconnectGrace}. A node that
@@ -41,7 +42,6 @@ final class ReconnectPause {
     this.grace = leader.member().grace();
     this.guard = leader.registry().guard();
     this.control = leader.control();
-    grace.beginTerm();
   }
 
   /** Returns the events of a controller step, preceded by a pause if one must begin. */
@@ -70,9 +70,7 @@ final class ReconnectPause {
     if (!reported) {
       reported = true;
       control.note(
-          "Decisions are paused while nodes reconnect through the brokers: "
-              + String.join(", ", nodes),
-          () -> paused);
+          "Decisions are paused while nodes reconnect: " + String.join(", ", nodes), () -> paused);
       control.publish(false);
     }
     out.timer(TIMER, CHECK_INTERVAL_MS);
@@ -83,7 +81,11 @@ final class ReconnectPause {
   List<String> reconnecting() {
     List<String> missing = new ArrayList<>(guard.nodes(Contact.LOST));
     missing.addAll(guard.nodes(Contact.AWAITED));
-    List<String> nodes = grace.reconnecting(missing);
+    List<String> nodes =
+        Stream.concat(grace.reconnecting(missing).stream(), grace.lateVoters().stream())
+            .filter(node -> !term.followers().has(node))
+            .distinct()
+            .toList();
     return nodes.isEmpty() || term.quorate() || quorum.isIgnoredBy(control.cib())
         ? nodes
         : List.of();

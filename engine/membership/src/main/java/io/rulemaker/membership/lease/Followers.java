@@ -2,6 +2,7 @@ package io.rulemaker.membership.lease;
 
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class Followers {
     /** The send time of the last request that the follower answered, on the leader's clock. */
     long answeredMs;
 
+    /** The send time of the follower's last response, on its own clock. */
+    long respondedMs;
+
     /** Whether the controller has been informed of this follower. */
     boolean introduced;
 
@@ -40,8 +44,10 @@ public final class Followers {
     }
   }
 
+  /** Creates a list that contains only the leader. */
   public Followers(LocalNode self) {
     this.self = self;
+    members.put(self.name(), new Follower(self.instance(), self.nowMs(), self.nowMs()));
   }
 
   /**
@@ -50,8 +56,9 @@ public final class Followers {
    *
    * @param requestedMs a time no later than when this leader requested that vote
    */
-  public void add(String node, String instance, long requestedMs) {
-    members.put(node, new Follower(instance, self.nowMs(), requestedMs));
+  public void add(String node, VoteResponse vote, long requestedMs) {
+    members.put(node, new Follower(vote.instance(), self.nowMs(), requestedMs));
+    members.get(node).respondedMs = vote.respondedMs();
   }
 
   public void addExecutor(String node, String instance) {
@@ -117,7 +124,15 @@ public final class Followers {
     Follower follower = find(node);
     if (follower != null && follower.instance.equals(response.instance())) {
       follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
+      follower.respondedMs = Math.max(follower.respondedMs, response.respondedMs());
     }
+  }
+
+  /** Returns when each other member last responded, in ms on its own clock, by service instance. */
+  Map<String, Long> responseTimesMs() {
+    Map<String, Long> times = new TreeMap<>();
+    others().stream().map(members::get).forEach(each -> times.put(each.instance, each.respondedMs));
+    return times;
   }
 
   List<String> respondedAfterJoinOf(String node) {

@@ -44,6 +44,10 @@ public final class Heartbeats {
   private final Set<String> readyTargets = new HashSet<>();
 
   private long lastSentMs;
+
+  /** When this leader last resumed its heartbeats after a stall of its own, in ms. */
+  private long resumedMs = Long.MIN_VALUE;
+
   private boolean watchdogsReleased;
 
   Heartbeats(
@@ -69,6 +73,7 @@ public final class Heartbeats {
 
   /** Broadcasts a heartbeat, and requests the votes of the witness and of new members. */
   void broadcast(boolean quorate) {
+    resumedMs = hasStalled() ? self.nowMs() : resumedMs;
     lastSentMs = self.nowMs();
     Heartbeat heartbeat = create(quorate);
     watchdog.recordMigrationTargets(heartbeat);
@@ -97,8 +102,9 @@ public final class Heartbeats {
         replica.term() == term ? replica.number() : 0,
         fencings.targets(),
         List.copyOf(migrationTargetSinceMs.keySet()),
-        self.leaseMs(),
-        watchdogsReleased);
+        self.lossDetectionMs(),
+        watchdogsReleased,
+        followers.responseTimesMs());
   }
 
   /**
@@ -155,15 +161,19 @@ public final class Heartbeats {
     }
   }
 
+  private boolean hasStalled() {
+    return lastSentMs < self.nowMs() - self.leaseMs();
+  }
+
   /**
-   * Returns the followers that have been silent for 1.5 lease periods. The list is empty if the
-   * leader was itself paused for a lease period. It is also empty just after the lease period has
-   * changed, because the previous heartbeat interval may have been longer.
+   * Returns the followers that have not answered within the response timeout. After a stall of the
+   * leader itself, they first get two leases to answer. The list is also empty just after the loss
+   * detection time has changed, because the previous heartbeat interval may have been longer.
    */
   public List<String> unresponsiveFollowers() {
-    long sinceMs = self.nowMs() - self.leaseMs() * 3 / 2;
-    boolean paused = lastSentMs < self.nowMs() - self.leaseMs();
-    return paused || self.lease().changedMs() > sinceMs
+    long sinceMs = self.nowMs() - self.responseTimeoutMs();
+    boolean stalled = hasStalled() || resumedMs > self.nowMs() - 2 * self.leaseMs();
+    return stalled || self.lease().changedMs() > sinceMs
         ? List.of()
         : followers.silentSince(sinceMs);
   }

@@ -140,7 +140,7 @@ public final class Term {
   /** If no quorum has responded within the last lease period, defers work and sends a heartbeat. */
   public void checkLease() {
     if (quorate && !ended) {
-      suspendUnlessConfirmed(witness.address() != null ? self.leaseMs() : self.leaseMs() / 2);
+      suspendUnlessConfirmed();
     }
   }
 
@@ -153,13 +153,15 @@ public final class Term {
   public void revalidateLease() {
     revalidatedMs = self.nowMs();
     witness.requireReconfirmation();
-    suspendUnlessConfirmed(self.leaseMs());
+    suspendUnlessConfirmed();
   }
 
-  private void suspendUnlessConfirmed(long timeoutMs) {
+  private void suspendUnlessConfirmed() {
     if (!guard.isLeaseInDoubt() && !isConfirmed()) {
       guard.setSuspended(true);
       broadcastHeartbeat();
+      // A quorum has been silent for one lease already, and may only be disturbed.
+      long timeoutMs = quorate ? self.responseTimeoutMs() - self.leaseMs() : self.leaseMs();
       out.timer(Timers.CONFIRM_LEASE, timeoutMs);
     }
   }

@@ -20,8 +20,10 @@ import java.util.Optional;
  * leader, so the leader's components can safely call it in the middle of a step.
  */
 final class Campaigner implements Reelection {
-  /** How long an isolated member waits before it applies no-quorum-policy, in lease periods. */
-  private static final int ISOLATION_TIMEOUT_LEASES = 2;
+  /**
+   * How long an isolated member waits before it applies no-quorum-policy, in loss detection times.
+   */
+  private static final int ISOLATION_PERIODS = 2;
 
   private final LocalNode self;
   private final Outbox out;
@@ -47,7 +49,7 @@ final class Campaigner implements Reelection {
     if (state.current() instanceof Unattached) {
       long delayMs =
           view.isIsolated()
-              ? ISOLATION_TIMEOUT_LEASES * self.leaseMs()
+              ? ISOLATION_PERIODS * self.lossDetectionMs()
               : candidacy.timer().delayMs();
       if (delayMs > 0) {
         out.timer(Timers.ELECTION, delayMs);

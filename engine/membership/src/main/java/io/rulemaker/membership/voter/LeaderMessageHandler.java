@@ -22,7 +22,6 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.status.InitialStatuses;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
-import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Optional;
 
 /**
@@ -86,11 +85,11 @@ final class LeaderMessageHandler {
    * renewed lease.
    */
   Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
-    self.lease().use(new LossDetection(heartbeat.leaseMs()), self.nowMs());
+    self.lease().use(heartbeat.lossDetection(), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     watchdog.recordMigrationTargets(heartbeat);
-    out.timer(Timers.LEASE, self.leaseMs() + 1);
+    out.timer(Timers.LEADER_SILENT, self.responseTimeoutMs() + 1);
     if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {
       quorum.counter().recordAllMembersSeen();
     }
@@ -103,7 +102,8 @@ final class LeaderMessageHandler {
             watchdog.promisedMs(),
             localPolicies.loaded().problem(),
             disk.isRecovering(),
-            watchdog.isMigrationTarget()));
+            watchdog.isMigrationTarget(),
+            self.nowMs()));
     witness.poll();
     lagMonitor.compare(leader, heartbeat);
     if (departing) {
@@ -114,7 +114,12 @@ final class LeaderMessageHandler {
         .dueForResend(self.nowMs(), self.leaseMs() / 2)
         .forEach(report -> out.send(leader, report));
     return new Follower(
-        leader, heartbeat.term(), self.nowMs() + self.leaseMs(), heartbeat.quorate(), fenced);
+        leader,
+        heartbeat.term(),
+        self.nowMs() + self.responseTimeoutMs(),
+        heartbeat.validUntilMs(self.instance()),
+        heartbeat.quorate(),
+        fenced);
   }
 
   /**
@@ -155,13 +160,13 @@ final class LeaderMessageHandler {
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       checkPolicies(sender, request);
     } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
-      perform(action);
+      perform(following, action);
     } else if (message instanceof Effect.FenceNode action && action.term() == term) {
       localActions.fence(action, null);
     } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
       if (!departing) {
         departing = true;
-        out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs());
+        out.timer(Timers.LEAVE_REQUEST, 2 * self.lossDetectionMs());
       }
       sendLeaveRequest(sender, term);
     } else if (message instanceof MemberMessage.LeaveResponse response && response.term() == term) {
@@ -173,9 +178,16 @@ final class LeaderMessageHandler {
   /**
    * Performs an action only if this member has the status of its term. The next leader would
    * otherwise take this node's history from an earlier term, in which the action is not pending.
+   *
+   * <p>An idle member feeds its watchdog even while it is being fenced, so a delayed action must
+   * not activate a resource. An action is no older than the heartbeat that precedes it.
    */
-  private void perform(Effect.PerformOperation action) {
-    if (replica.term() != action.term()) {
+  private void perform(Follower following, Effect.PerformOperation action) {
+    boolean tooLate =
+        self.nowMs() > following.leaseUntilMs()
+            && action.request().type().isActivating()
+            && watchdog.postponesResetWhileIdle();
+    if (replica.term() != action.term() || tooLate) {
       rejectAction(action);
     } else if (!departing) {
       localActions.perform(action);

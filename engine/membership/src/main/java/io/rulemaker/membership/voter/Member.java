@@ -194,11 +194,6 @@ public final class Member implements Participant {
 
   @Override
   public List<MemberOutput> step(MemberInput input, long nowMs) {
-    return step(input, nowMs, 0);
-  }
-
-  @Override
-  public List<MemberOutput> step(MemberInput input, long nowMs, long queuedMs) {
     if (stepDown.isStopped()) {
       return List.of();
     }
@@ -218,7 +213,7 @@ public final class Member implements Participant {
         && !following.equals(before)
         && following.quorate()
         && !following.fenced()) {
-      countedOnUntilMs = following.untilMs() - queuedMs; // The lease counts from the arrival.
+      countedOnUntilMs = following.leaseUntilMs();
     }
     return out.take();
   }

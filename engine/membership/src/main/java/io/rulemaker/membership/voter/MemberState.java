@@ -22,11 +22,13 @@ sealed interface MemberState {
   /**
    * The member accepts the actions and updates of a leader.
    *
-   * @param untilMs the monotonic time at which the lease expires unless a heartbeat renews it
+   * @param untilMs the monotonic time at which it abandons the leader unless a heartbeat arrives
+   * @param leaseUntilMs the monotonic time after which the last heartbeat may be outdated
    * @param quorate whether the leader has quorum, according to its last heartbeat
    * @param fenced whether this member is being fenced, according to that heartbeat
    */
-  record Follower(String leader, long term, long untilMs, boolean quorate, boolean fenced)
+  record Follower(
+      String leader, long term, long untilMs, long leaseUntilMs, boolean quorate, boolean fenced)
       implements MemberState {}
 
   /** The member leads the members that voted for it, whether or not they form a quorum. */

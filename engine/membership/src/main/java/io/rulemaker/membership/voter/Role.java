@@ -59,7 +59,7 @@ final class Role {
     this.grace = member.grace();
     this.state = state;
     this.requests = member.requests();
-    this.votes = new VoteRequestHandler(member, state);
+    this.votes = new VoteRequestHandler(member, state, elections.candidacy().timer());
     this.leaderMessages = leaderMessages;
     this.candidacy = elections.candidacy();
     this.campaigner = elections.campaigner();
@@ -70,11 +70,12 @@ final class Role {
   }
 
   /**
-   * Checks the lease at the start of each step. If the lease has expired, a follower abandons its
-   * leader, and a leader defers its work.
+   * Checks the deadlines at the start of each step. A follower abandons a leader that hangs, and a
+   * leader whose lease has expired defers its work.
    */
   void beginStep() {
     if (state.follower() != null && self.nowMs() > state.follower().untilMs()) {
+      grace.recordHang(state.follower().leader());
       handleLeaderLoss();
     }
     state.ifLeading(leader -> leader.term().checkLease());
@@ -141,7 +142,7 @@ final class Role {
   void handleTimer(String name) {
     Leadership leader = state.leadership();
     switch (name) {
-      case Timers.LEASE -> {} // The lease is checked at the start of every step.
+      case Timers.LEADER_SILENT -> {} // That is checked at the start of every step.
       case Timers.ELECTION -> campaigner.handleElectionTimer();
       case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
       case Timers.RECOVERY -> recovery.announce();
@@ -174,7 +175,7 @@ final class Role {
     if (request.term() > disk.promised()) {
       candidacy.timer().recordElection();
     }
-    out.timer(Timers.ELECTION, 2 * self.leaseMs());
+    out.timer(Timers.ELECTION, candidacy.timer().voteTimeoutMs());
     recovery.handleVoteRequest(request);
     votes.grant(candidate, request);
   }
@@ -237,7 +238,7 @@ final class Role {
     candidacy.timer().recordLeaderLoss(state.follower().leader());
     state.transitionTo(new Unattached());
     view.broadcastHello(); // The Hello prompts any candidate that this member rejected to retry.
-    out.cancel(Timers.LEASE);
+    out.cancel(Timers.LEADER_SILENT);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
       stepDown.stopGracefully(false, ", and the leader was lost");

@@ -14,6 +14,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.election.ElectionTimer;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
@@ -36,13 +37,15 @@ final class VoteRequestHandler {
   private final Reports localReports;
   private final LocalActions localActions;
   private final QuorumState state;
+  private final ElectionTimer timer;
 
   /** The last heartbeat of each leader, by node name. */
   private final Map<String, Heartbeat> heartbeats = new HashMap<>();
 
   private long leaderLostMs = Long.MIN_VALUE;
 
-  VoteRequestHandler(MemberContext member, QuorumState state) {
+  VoteRequestHandler(MemberContext member, QuorumState state, ElectionTimer timer) {
+    this.timer = timer;
     this.self = member.self();
     this.out = member.out();
     this.disk = member.disk();
@@ -91,8 +94,8 @@ final class VoteRequestHandler {
 
   /**
    * Returns this member's follower state, or null if it has no leader. While the leader is being
-   * re-elected, returns the previous follower state until its lease expires, so that a flapping
-   * member cannot take over during the re-election.
+   * re-elected, returns the previous follower state until that times out, so that a flapping member
+   * cannot take over during the re-election.
    */
   private Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {
@@ -148,7 +151,7 @@ final class VoteRequestHandler {
             reject(candidate, request, null, problem);
           } else if (disk.promised() == request.term()) {
             out.send(candidate, response(request));
-            out.timer(Timers.ELECTION, 2 * self.leaseMs());
+            out.timer(Timers.ELECTION, timer.voteTimeoutMs());
           }
         });
   }
@@ -187,6 +190,7 @@ final class VoteRequestHandler {
         localReports.unacknowledged(),
         localActions.pendingKeys(),
         disk.isRecovering(),
-        localActions.holdings().all());
+        localActions.holdings().all(),
+        self.nowMs());
   }
 }

@@ -88,7 +88,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   }
 
   public void offer(MemberInput input) {
-    later(queuedMs -> step(input, queuedMs));
+    inbox.add(() -> step(input));
   }
 
   /** Queues a command. The callback runs on the loop thread. */
@@ -159,9 +159,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     attempt("a leadership change", () -> leadership.accept(leads));
   }
 
-  private List<MemberOutput> advance(MemberInput input, long nowMs, long queuedMs) {
+  private List<MemberOutput> advance(MemberInput input, long nowMs) {
     try {
-      return member.step(input, nowMs, queuedMs);
+      return member.step(input, nowMs);
     } catch (RuntimeException | Error e) {
       failed = true;
       fatalErrorHandler.accept(e);
@@ -171,17 +171,13 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   /** Passes an input to the member synchronously. Must be called on the loop thread. */
   public void step(MemberInput input) {
-    step(input, 0);
-  }
-
-  private void step(MemberInput input, long queuedMs) {
     if (failed) {
       return;
     }
     long startedNanos = System.nanoTime();
     long nowMs = clock.nowMs();
     stepHeartbeats.recordStepStart(nowMs, member.selfFencing(nowMs).mode());
-    List<MemberOutput> results = advance(input, nowMs, queuedMs);
+    List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
     logLeaderChange();
     // The outputs must be sent while the bus considers this node the leader. Therefore report

@@ -43,7 +43,8 @@ class MemberLoopTest {
         List.of(),
         List.of(),
         1_000,
-        true);
+        true,
+        Map.of());
   }
 
   @Test

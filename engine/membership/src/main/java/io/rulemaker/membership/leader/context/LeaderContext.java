@@ -13,6 +13,8 @@ import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -40,8 +42,10 @@ public record LeaderContext(
     CommittedCib committed = new CommittedCib(start.document());
     FencingCoordinator fencings = new FencingCoordinator(member, start.before().fencings());
     Followers followers = new Followers(self);
-    followers.add(self.name(), self.instance(), self.nowMs());
-    won.votes().forEach((node, vote) -> followers.add(node, vote.instance(), won.startedMs()));
+    won.votes().forEach((node, vote) -> followers.add(node, vote, won.startedMs()));
+    List<String> late = new ArrayList<>(member.view().others());
+    late.removeAll(followers.names());
+    member.grace().beginTerm(late, won.startedMs());
     Term term = new Term(member, won.term(), followers, committed, fencings);
 
     StatusPublisher publisher = new StatusPublisher(member.replica(), won.term());

@@ -78,7 +78,7 @@ public final class AwaitedExecutors {
   }
 
   private List<String> begin() {
-    untilMs = Math.max(untilMs, self.nowMs() + self.leaseMs());
+    untilMs = Math.max(untilMs, self.nowMs() + self.lossDetectionMs());
     seen.clear();
     seen.addAll(view.executors());
     List<String> awaited =

@@ -34,7 +34,7 @@ public final class LeaveRequestTracker {
   public void add(String node) {
     if (nodes.add(node) && node.equals(self.name())) {
       // The timer lets this node exit even if the updated node list cannot be persisted.
-      out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs());
+      out.timer(Timers.LEAVE_REQUEST, 2 * self.lossDetectionMs());
     }
   }
 

@@ -70,7 +70,7 @@ public final class WatchdogPromises {
     List<Event> events = new ArrayList<>();
     latest.forEach(
         (node, stored) -> {
-          WatchdogPromise promise = stored.extendedToLease(self.leaseMs());
+          WatchdogPromise promise = stored.extendedToLossDetection(self.lossDetectionMs());
           Optional<WatchdogPromise> known = control.controller().watchdogPromise(node);
           boolean covered = known.isPresent() && known.get().covers(promise);
           if (!covered && view.isMember(node) && !watchdog.canBothBeQuorate()) {
@@ -125,8 +125,8 @@ public final class WatchdogPromises {
    *
    * @return the members for which the caller must call {@link #extendInStatus}
    */
-  public Collection<String> extendToLease() {
-    latest.replaceAll((node, promise) -> promise.extendedToLease(self.leaseMs()));
+  public Collection<String> extendToLossDetection() {
+    latest.replaceAll((node, promise) -> promise.extendedToLossDetection(self.lossDetectionMs()));
     return control.hasStarted() && !term.guard().isLeaseInDoubt()
         ? quorum.members().names()
         : List.of();
@@ -135,7 +135,8 @@ public final class WatchdogPromises {
   public Optional<Event> extendInStatus(String node) {
     Optional<WatchdogPromise> known =
         control.controller().watchdogPromise(node).or(() -> lastKnown(node));
-    return update(node, known.map(promise -> promise.extendedToLease(self.leaseMs())));
+    return update(
+        node, known.map(promise -> promise.extendedToLossDetection(self.lossDetectionMs())));
   }
 
   /**
@@ -185,7 +186,8 @@ public final class WatchdogPromises {
                   + " run 'rulemaker cluster watchdog enable', or configure a fence device",
           () -> watchdog.isReliedUpon() && reportedMissing.contains(node));
     }
-    WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;
+    WatchdogPromise promise =
+        deviceMs > 0 ? new WatchdogPromise(deviceMs, self.lossDetectionMs()) : null;
     latest.compute(node, (name, previous) -> promise);
     return update(node, Optional.ofNullable(promise));
   }

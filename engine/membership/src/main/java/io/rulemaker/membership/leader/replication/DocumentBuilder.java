@@ -103,7 +103,7 @@ record DocumentBuilder(
    * ignored, so that they do not block unrelated changes.
    */
   private Optional<String> newTimeoutError(Element cib, Element active) {
-    long minMs = self.settings().minLeaseMs();
+    long minMs = self.settings().minLossDetectionMs();
     return TimeoutCheck.errors(cib, minMs).stream()
         .filter(error -> !TimeoutCheck.errors(active, minMs).contains(error))
         .findFirst();

@@ -69,7 +69,7 @@ public final class Housekeeping {
             : options.flag("have-watchdog", false);
     addMembers(configuration, members);
     complete(configuration, members, armed, self.settings().cluster(), self.settings().zone());
-    LossDetection own = new LossDetection(self.settings().leaseMs());
+    LossDetection own = new LossDetection(self.settings().lossDetectionMs());
     if (!own.equals(LossDetection.DEFAULT)) {
       // Store this node's loss detection time in the configuration, so that the value stays the
       // same after a leader change.
