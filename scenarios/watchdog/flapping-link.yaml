@@ -7,7 +7,7 @@ cluster: |
   location first db 100: n3
   location second db 50: n1
   property stonith-watchdog-timeout=10s
-timing: {operation: 5s}
+timing: {operation: 5s, loss: 1s}
 steps:
   - step: n3 is lost again just before the first wait ends
     link-flaps: {node: n3, down: 2500ms, up: 12500ms}

@@ -17,13 +17,11 @@
 #ifndef ELECTIONS
 #define ELECTIONS 1       /* after the initial one; at most 3 */
 #endif
-#ifndef MAX_DELAY
-#define MAX_DELAY LEASE   /* of a heartbeat or an order */
-#endif
 
 /* Durations, in ticks. */
 #define LEASE 1
 #define VOTE_LEASE (2 * LEASE)
+#define MAX_AGE (2 * LEASE) /* until when a heartbeat or an action counts, from its sending */
 #define GRACE 1           /* how long a member that nobody counts on keeps feeding */
 #define FEED_INTERVAL 1
 #define WATCHDOG_TIMEOUT 1
@@ -53,6 +51,8 @@
 #define WITNESS_PERSISTS 13
 #define VOTE_EXPIRES 14
 #define GRANT_AGE 15
+#define HEARTBEAT_AGE 16
+#define ACTION_AGE 17
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -232,10 +232,12 @@ inline on_grant(n) {
   clear(wire)
 }
 
+/* The echoed response precedes the sending, so the follower never underestimates the age. */
 inline on_heartbeat(n) {
   if
   :: OBEYS(n, wire.epoch) ->
-       counted_on = (runs_on == n && wire.counts -> THROUGH(LEASE) : counted_on);
+       i = (GATE(HEARTBEAT_AGE) -> wire.age : 0);
+       counted_on = (runs_on == n && wire.counts -> REMAINING(MAX_AGE, i) : counted_on);
        respond(ALIVE)
   :: else -> clear(wire)
   fi
@@ -253,7 +255,9 @@ inline on_alive(n) {
 
 inline on_start(n) {
   if
-  :: OBEYS(n, wire.epoch) -> start_resource(n); counted_on = THROUGH(LEASE)
+  :: OBEYS(n, wire.epoch) && (wire.age <= MAX_AGE || !GATE(ACTION_AGE)) ->
+       start_resource(n);
+       counted_on = REMAINING(MAX_AGE, wire.age)
   :: else
   fi;
   clear(wire)
@@ -462,7 +466,8 @@ inline tick() {
   COUNT_DOWN(held);
   if
   :: delayed.type == GRANT || delayed.type == RETURN_VOTE /* may wait forever; its age is unused */
-  :: (delayed.type == HEARTBEAT || delayed.type == START) && delayed.age < MAX_DELAY -> delayed.age++
+  :: delayed.type == HEARTBEAT || delayed.type == START -> /* may wait forever too */
+       delayed.age = (delayed.age > MAX_AGE -> delayed.age : delayed.age + 1)
   :: else -> clear(delayed)
   fi;
   renew_grace();

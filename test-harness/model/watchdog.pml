@@ -7,16 +7,21 @@
  */
 
 /* Durations, in ticks of 50 ms, as in LossDetection. */
-#ifndef LEASE
-#define LEASE 20
+#ifndef LOSS
+#define LOSS 20
 #endif
+#define LEASE (LOSS < 20 -> LOSS : (LOSS < 100 -> 20 : LOSS / 5))
 #ifndef DEVICE
 #define DEVICE 40
 #endif
 #define INTERVAL 2
 #define CLOSE_MARGIN 8
-#define MIN_GRACE (DEVICE < 80 -> DEVICE - 20 : 60)
-#define ELECTION (5 * LEASE)
+#define RESTART (DEVICE < 80 -> DEVICE - 20 : 60)
+#define PAUSE (LOSS < DEVICE -> LOSS : DEVICE)
+#define MIN_GRACE MAX(RESTART, PAUSE)
+
+/* From the end of the standing: the rest of the response timeout, and four leases of voting. */
+#define ELECTION (LOSS + 5 * LEASE)
 
 /* -DSHORTER_GRACE=ticks and -DSHORTER_WAIT=ticks must produce a counterexample. */
 #ifndef SHORTER_GRACE

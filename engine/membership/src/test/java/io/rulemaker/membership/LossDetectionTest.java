@@ -2,7 +2,6 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
@@ -66,11 +65,12 @@ class LossDetectionTest {
   })
   void rejectsUnsafeChange(String name, String value, String error) throws Exception {
     start();
+    String before = CibQueries.property(cluster.machine("a").disk().cib(), name);
 
     Reply.Refused refusal = assertInstanceOf(Reply.Refused.class, set(name, value));
 
     assertTrue(refusal.text().contains(error), refusal.text());
-    assertNull(CibQueries.property(cluster.machine("a").disk().cib(), name));
+    assertEquals(before, CibQueries.property(cluster.machine("a").disk().cib(), name));
   }
 
   @Test

@@ -103,7 +103,7 @@ final class SampleMessages {
   private Object value(Type type, String name, int choice) {
     if (type instanceof ParameterizedType list) {
       return list.getRawType() == Map.class
-          ? Map.of("timeout", "20000")
+          ? Map.of("timeout", name.equals("respondedMs") ? 1L : "20000")
           : List.of(value(list.getActualTypeArguments()[0], name, choice));
     }
     Class<?> kind = (Class<?>) type;
@@ -114,7 +114,7 @@ final class SampleMessages {
         case "addresses" -> node + ":7800";
         default -> node;
       };
-    } else if (name.equals("leaseMs")) {
+    } else if (name.equals("leaseMs") || name.equals("lossDetectionMs")) {
       return ScriptedCluster.LEASE_MS;
     } else if (kind == long.class || kind == Long.class) {
       return name.toLowerCase(Locale.ROOT).matches(".*(epoch|term).*") ? term : 1L;

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WitnessWatchdogTest {
   @ParameterizedTest
   @CsvSource({"a, b", "b, a"})
-  void resetsIsolatedMemberAndFailsOverWithinTenSeconds(String active, String survivor) {
+  void resetsIsolatedMemberAndFailsOverWithinElevenSeconds(String active, String survivor) {
     ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness(active));
 
     cluster.partition(List.of(active), List.of(survivor));
     cluster.virtual.witness().cut(active, false, false);
-    cluster.run(10_000);
+    cluster.run(11_000);
 
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertFalse(cluster.virtual.machine(active).isOn());
@@ -53,8 +53,8 @@ class WitnessWatchdogTest {
     ScriptedCluster three = WatchdogClusters.three("b");
     three.virtual.machine("b").watchdog().forceTimeout(2_000);
 
-    assertEquals(7_700, waitForB(WatchdogClusters.twoWithWitness("b")));
-    assertEquals(9_700, waitForB(three));
+    assertEquals(8_700, waitForB(WatchdogClusters.twoWithWitness("b")));
+    assertEquals(10_700, waitForB(three));
   }
 
   @Test

@@ -39,7 +39,11 @@ public final class DisturbanceRun {
     SWITCH_FAILURE,
     WITNESS_OUTAGE,
     /** No message is lost, but all of them wait for new connections. */
-    CONNECTION_RESET
+    CONNECTION_RESET;
+
+    boolean isPause() {
+      return compareTo(THREAD_STALL) <= 0;
+    }
   }
 
   private final RandomChoices random;
@@ -176,13 +180,13 @@ public final class DisturbanceRun {
     hosts.forEach(host -> set(kind, host, false));
   }
 
-  /** Returns the longest disturbance that must be tolerated, in ms. */
+  /** Returns the longest tolerated duration, in ms. A pause must not outlast a watchdog. */
   private long longestMs(Kind kind, List<SimulatedMachine> hosts) {
     if (kind == Kind.CONNECTION_RESET) {
       return 5;
     }
     long longestMs = timeout.toleratedMs();
-    if (cluster.hasWatchdogs() && (kind == Kind.SERVICE_PAUSE || kind == Kind.THREAD_STALL)) {
+    if (cluster.hasWatchdogs() && kind.isPause()) {
       for (SimulatedMachine host : hosts) {
         // The last feed was up to one interval ago, and the clock may run slow.
         long marginMs = LossDetection.WATCHDOG_FEED_INTERVAL_MS + 10;

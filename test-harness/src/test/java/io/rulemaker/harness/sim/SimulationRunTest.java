@@ -26,6 +26,7 @@ class SimulationRunTest {
     assertClean(20, seed -> SimulationRun.run(seed, null));
     assertClean(2, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
     assertClean(3, seed -> LivenessRun.run(seed, null));
+    assertClean(5, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
   }
 
   @Test
@@ -57,6 +58,12 @@ class SimulationRunTest {
   @Tag("system")
   void healthyQuorumProvidesServiceWhileFaultsPersist() {
     assertClean(COUNT / 4, seed -> LivenessRun.run(seed, null));
+  }
+
+  @Test
+  @Tag("system")
+  void briefDisturbancesHaveNoEffect() {
+    assertClean(COUNT / 4, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
   }
 
   @Test
