@@ -122,7 +122,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
       paramLabel = "MS",
       description =
           "Set loss-detection, or Corosync's token timeout, in milliseconds (default: that of the"
-              + " stack).")
+              + " stack; the safety benchmark uses 1000 for Rulemaker, or 3000 with Kafka).")
   private Long lossDetectionMs;
 
   @Option(
@@ -230,16 +230,24 @@ final class LabBenchCommand extends TemporaryLabCommand {
 
   private WebCluster start(List<LabHost> hosts, BenchmarkKind benchmark) throws CommandFailure {
     LabPlan plan = LabPlan.temporary("bench", hosts, 256, List.of(launcher()));
-    WebCluster cluster = WebCluster.start(plan, stack(), 26);
+    ClusterStack stack = stack();
+    String timeouts = "loss detection time " + lossDetectionMs + " ms";
+    if (lossDetectionMs == null
+        && benchmark == BenchmarkKind.SAFETY
+        && stack instanceof RulemakerStack ours) {
+      ours.withShortTimeout(); // The faults must outlast it.
+      timeouts = "short loss detection time";
+    } else if (lossDetectionMs == null) {
+      timeouts = "default timeouts";
+    }
+    WebCluster cluster = WebCluster.start(plan, stack, 26);
     int executors = plan.executors().size();
     print(
         "%s, %s, %s, %s hosts%s"
             .formatted(
                 benchmark,
                 cluster.stack().name(),
-                lossDetectionMs == null
-                    ? "default timeouts"
-                    : "loss detection time " + lossDetectionMs + " ms",
+                timeouts,
                 plan.members().size(),
                 executors == 0 ? "" : " and " + executors + " executors"));
     return cluster;

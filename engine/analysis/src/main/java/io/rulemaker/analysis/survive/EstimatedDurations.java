@@ -4,6 +4,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -22,10 +24,15 @@ final class EstimatedDurations {
   private final Map<String, DoubleSummaryStatistics> recorded = new HashMap<>();
 
   private final RuntimeFacts runtimeFacts;
+  private final long detectionMs;
 
   /** Reads the recorded execution times from a CIB. */
   EstimatedDurations(Element cib, RuntimeFacts runtimeFacts) {
     this.runtimeFacts = runtimeFacts;
+    this.detectionMs =
+        LossDetection.configured(ClusterProperties.of(cib, 0)::value)
+            .map(LossDetection::ms)
+            .orElse(runtimeFacts.detectionMs());
     for (Element entry : cib.getOrCreateChild("status").descendants("lrm_rsc_op")) {
       String ms = entry.get("exec-time", "");
       if (ms.matches("\\d{1,9}")) {
@@ -47,7 +54,7 @@ final class EstimatedDurations {
 
   /** Returns the time to detect a node failure in seconds. */
   double detectionSeconds() {
-    return runtimeFacts.detectionMs() / 1000.0;
+    return detectionMs / 1000.0;
   }
 
   /**

@@ -2,19 +2,21 @@ package io.rulemaker.controller.report;
 
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.scheduler.config.LossDetection;
 
 /**
  * Properties of a running cluster that are not stored in the CIB.
  *
  * @param links the number of networks between members; 0 if unknown
- * @param detectionMs the time to detect a node failure, in ms
+ * @param detectionMs the time to detect a node failure, in ms, unless the CIB sets it
  * @param fencingMs the duration of a fencing operation, in ms
  * @param quorum the members' quorum settings; null for the defaults of a new cluster
  */
 public record RuntimeFacts(
     int links, long detectionMs, long fencingMs, QuorumCounter.Settings quorum) {
   /** Typical values, used when no running cluster can be queried. */
-  public static final RuntimeFacts UNKNOWN = new RuntimeFacts(0, 2_000, 5_000, null);
+  public static final RuntimeFacts UNKNOWN =
+      new RuntimeFacts(0, LossDetection.DEFAULT.ms(), 5_000, null);
 
   public RuntimeFacts {
     Require.nonNegative(links, "links");

@@ -108,6 +108,11 @@ public final class RulemakerStack implements ClusterStack {
     return this;
   }
 
+  /** Sets a short loss detection time, for tests that are not about the tolerated disturbances. */
+  public RulemakerStack withShortTimeout() {
+    return lossDetection(Duration.ofSeconds(brokerCount == 0 ? 1 : 3));
+  }
+
   @Override
   public String name() {
     if (watchdogs) {

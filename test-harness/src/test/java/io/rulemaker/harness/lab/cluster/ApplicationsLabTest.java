@@ -41,7 +41,8 @@ class ApplicationsLabTest {
     Lab.removeAbandoned();
     LabPlan plan = LabPlan.temporary("apps", ApplicationCatalog.HOSTS, 256, LiveCluster.program());
     List<LifecycleResult> results =
-        catalog.test(quick, plan, new RulemakerStack(), System.out::println, EVIDENCE);
+        catalog.test(
+            quick, plan, new RulemakerStack().withShortTimeout(), System.out::println, EVIDENCE);
     assertEquals(quick.size(), results.size());
     assertTrue(
         results.stream().allMatch(LifecycleResult::hasPassedAllSteps),

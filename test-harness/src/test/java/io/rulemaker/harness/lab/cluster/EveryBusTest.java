@@ -52,7 +52,7 @@ class EveryBusTest {
     RulemakerStack stack =
         bus == Bus.KAFKA
             ? new RulemakerStack(ChildJvm.testClassPath(), 1).lossDetection(KAFKA_TIMEOUT)
-            : new RulemakerStack();
+            : new RulemakerStack().withShortTimeout();
     try (LiveCluster cluster =
         LiveCluster.start(
             "bus",

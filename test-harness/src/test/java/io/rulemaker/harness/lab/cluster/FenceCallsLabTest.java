@@ -65,7 +65,7 @@ class FenceCallsLabTest {
 
   @TestFactory
   Stream<DynamicTest> rulemakerMakesExpectedFenceAgentCalls() throws IOException {
-    return cases("rulemaker", new RulemakerStack());
+    return cases("rulemaker", new RulemakerStack().withShortTimeout());
   }
 
   @TestFactory
@@ -78,7 +78,7 @@ class FenceCallsLabTest {
 
   @Test
   void fencesFailedPeerAfterDeviceConfigurationIsCorrected() throws Exception {
-    start(new RulemakerStack());
+    start(new RulemakerStack().withShortTimeout());
     Lab lab = cluster.lab();
     configure(
         "primitive power stonith:fence_lab params pcmk_host_map=node1:node1;node2:typo\n" + APP);
@@ -102,7 +102,7 @@ class FenceCallsLabTest {
 
   @Test
   void doesNotUnfenceFabricFencedNodeWhenLinkRecovers() throws Exception {
-    start(new RulemakerStack());
+    start(new RulemakerStack().withShortTimeout());
     Lab lab = cluster.lab();
     configure(
         "primitive switch stonith:fence_fabric params label=switch pcmk_delay_base=node1:600s meta provides=unfencing\n"

@@ -24,7 +24,7 @@ class LinksLabTest {
     cluster =
         LiveCluster.start(
             "links",
-            new RulemakerStack(),
+            new RulemakerStack().withShortTimeout(),
             LabPlan.numbered(3),
             2,
             "/usr/lib/ocf/resource.d/heartbeat/Dummy");

@@ -51,7 +51,7 @@ final class LiveCluster implements AutoCloseable {
   /** Starts a cluster; skips the test if the lab or a required program is unavailable. */
   static LiveCluster start(String name, List<LabHost> hosts, String... programs)
       throws LabException {
-    return start(name, new RulemakerStack(), hosts, programs);
+    return start(name, new RulemakerStack().withShortTimeout(), hosts, programs);
   }
 
   /**
@@ -86,7 +86,8 @@ final class LiveCluster implements AutoCloseable {
   static LiveCluster bare(String name, List<LabHost> hosts, String... programs)
       throws LabException {
     LabPlan plan = plan(name, hosts, 1, programs);
-    return new LiveCluster(WebCluster.bare(plan, new RulemakerStack(), ADDRESS_NUMBER));
+    return new LiveCluster(
+        WebCluster.bare(plan, new RulemakerStack().withShortTimeout(), ADDRESS_NUMBER));
   }
 
   private static LabPlan plan(String name, List<LabHost> hosts, int links, String... programs)

@@ -136,7 +136,7 @@ class MembersLabTest {
     add(second, dead);
     // The next heartbeat shows the new member that both members have been connected, without which
     // it cannot have quorum alone.
-    Lab.pause(LossDetection.DEFAULT.ms());
+    Lab.pause(LossDetection.DEFAULT.leaseMs());
     assertUndisturbed(second, startMs);
 
     cluster.lab().powerOff(second);

@@ -52,7 +52,10 @@ class NodeKeysLabTest {
   @ValueSource(strings = {"jgroups", "kafka"})
   void rotatesKeysUnderLoadAndRejectsRemovedHost(String bus) throws Exception {
     boolean kafka = bus.equals("kafka");
-    stack = kafka ? new RulemakerStack(ChildJvm.testClassPath(), 1) : new RulemakerStack();
+    stack =
+        kafka
+            ? new RulemakerStack(ChildJvm.testClassPath(), 1).withShortTimeout()
+            : new RulemakerStack().withShortTimeout();
     String agent = "/usr/lib/ocf/resource.d/heartbeat/IPaddr2";
     try (LiveCluster started =
         LiveCluster.start("keys", stack, WebCluster.hosts(3), "apache2", agent)) {

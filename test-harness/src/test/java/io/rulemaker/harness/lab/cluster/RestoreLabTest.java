@@ -39,7 +39,7 @@ class RestoreLabTest {
 
   @Test
   void failsOverWithWitnessAfterBothMembersAreRestored() throws LabException, IOException {
-    RulemakerStack stack = RulemakerStack.withWitness();
+    RulemakerStack stack = RulemakerStack.withWitness().withShortTimeout();
     try (LiveCluster cluster = LiveCluster.start("restore", stack, LabPlan.numbered(2), AGENT)) {
       Lab lab = cluster.lab();
       cluster.configure(CONFIGURATION);

@@ -31,7 +31,7 @@ class ShutdownLockLabTest {
 
   @Test
   void rulemakerKeepsResourceOnItsNode() throws LabException {
-    start(new RulemakerStack());
+    start(new RulemakerStack().withShortTimeout());
     cluster
         .lab()
         .script("node1", "cp -P --remove-destination /var/lib/rulemaker/tools/* /usr/sbin");

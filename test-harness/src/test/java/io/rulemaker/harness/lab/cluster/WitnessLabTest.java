@@ -35,7 +35,7 @@ class WitnessLabTest {
     try (LiveCluster cluster =
         LiveCluster.start(
             "witness",
-            RulemakerStack.withWitness(),
+            RulemakerStack.withWitness().withShortTimeout(),
             LabPlan.numbered(2),
             "/usr/lib/ocf/resource.d/heartbeat/Dummy")) {
       cluster.configure(
