@@ -272,7 +272,13 @@ public final class WatchdogFeeder {
       return NO_DEADLINE;
     }
     long afterGraceMs = checkedMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
-    return safe ? afterGraceMs : Math.min(state.feedUntilMs(), afterGraceMs);
+    if (safe) {
+      return afterGraceMs;
+    }
+    long untilMs = Math.min(state.feedUntilMs(), afterGraceMs);
+    boolean extend =
+        selfFencing.standing() == Standing.ALONE && selfFencing.aloneMs() < afterGraceMs - untilMs;
+    return extend ? afterGraceMs - selfFencing.aloneMs() : untilMs;
   }
 
   /**

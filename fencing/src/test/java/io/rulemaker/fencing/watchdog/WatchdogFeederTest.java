@@ -200,7 +200,10 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
     feeder.join();
 
-    feeder.tick(new SelfFencing(Mode.OFF, Standing.COUNTED_ON, false, new LossDetection(1_000)), 0);
+    feeder.tick(
+        new SelfFencing(
+            Mode.OFF, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        0);
 
     assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
     assertTrue(newProcess().appliedTimeoutMs().isEmpty());
@@ -245,13 +248,15 @@ class WatchdogFeederTest {
 
   private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
     feeder.tick(
-        new SelfFencing(mode, Standing.COUNTED_ON, false, new LossDetection(1_000)), queuedMs);
+        new SelfFencing(mode, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        queuedMs);
     return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
     feeder.tick(
-        new SelfFencing(Mode.REQUIRED, standing, false, new LossDetection(1_000)), queuedMs);
+        new SelfFencing(Mode.REQUIRED, standing, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        queuedMs);
     return written();
   }
 

@@ -125,11 +125,11 @@ class InvariantsTest {
 
   @Test
   void measuresDowntimeFromPowerLossToCompletedStart() throws Exception {
-    // Detection takes 1 s, fencing 3 s and the start 1 s.
+    // Detection takes 7 s, fencing 3 s and the start 1 s.
     assertFails(
-        "1: web is never down for more than 4.5 s: web was down for 5(\\.\\d+)? s",
-        failures(WEB + FENCE, "max-downtime: {web: 4500ms}", "node-lost: n1"));
-    assertEquals(List.of(), failures(WEB + FENCE, "max-downtime: {web: 6s}", "node-lost: n1"));
+        "1: web is never down for more than 10.5 s: web was down for 11(\\.\\d+)? s",
+        failures(WEB + FENCE, "max-downtime: {web: 10500ms}", "node-lost: n1"));
+    assertEquals(List.of(), failures(WEB + FENCE, "max-downtime: {web: 12s}", "node-lost: n1"));
   }
 
   @Test

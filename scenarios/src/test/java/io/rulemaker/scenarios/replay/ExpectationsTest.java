@@ -101,10 +101,10 @@ class ExpectationsTest {
         "service-fails: web, expect: {fail-count: {shop: {n1: 0}}}",
         "standby: n1, expect: {order: [start vip, start shop]}",
         "wait: 1s, expect: {nothing-moved: false}",
-        "node-lost: n1, expect: {within: 5s}",
+        "node-lost: n1, expect: {within: 10s}",
         "wait: 1s, expect: {within: 5s}",
         "fencing-fails: n1, node-lost: n1, expect: {within: 1h}",
-        "node-lost: n1, expect: {not-before: 5s}",
+        "node-lost: n1, expect: {not-before: 11s}",
         "wait: 1s, during: {action: start web, node-lost: n2}",
       })
   void failsUnmetExpectation(String step) throws Exception {

@@ -176,6 +176,7 @@ public final class Member implements Participant {
     return new SelfFencing(
         member.watchdog().mode(),
         standing(nowMs),
+        countedOnUntilMs == Long.MIN_VALUE ? Long.MAX_VALUE : Math.max(0, nowMs - countedOnUntilMs),
         member.watchdog().isMigrationTarget(),
         lossDetection());
   }
