@@ -22,13 +22,6 @@ public record LinkSettings(
     Path key,
     int lossDetectionMs) {
 
-  public static final int DEFAULT_LOSS_DETECTION_MS = 1_000;
-
-  /**
-   * The minimum loss detection time. With a lower value, a busy host would appear to have failed.
-   */
-  public static final int MIN_LOSS_DETECTION_MS = 300;
-
   public LinkSettings {
     addresses = List.copyOf(addresses);
     peers = Map.copyOf(peers);

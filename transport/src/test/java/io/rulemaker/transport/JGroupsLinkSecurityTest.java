@@ -277,7 +277,7 @@ class JGroupsLinkSecurityTest {
 
   private static LinkSettings settings(String address, Path key) {
     return new LinkSettings(
-        "a", "test", List.of(address), Map.of(), key, LinkSettings.DEFAULT_LOSS_DETECTION_MS);
+        "a", "test", List.of(address), Map.of(), key, PeerGroup.LOSS_DETECTION_MS);
   }
 
   @Test

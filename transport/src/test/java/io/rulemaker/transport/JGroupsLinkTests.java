@@ -40,9 +40,7 @@ abstract class JGroupsLinkTests {
    * @param links the number of addresses per member
    */
   JGroupsLinkTests(int links) {
-    group =
-        new PeerGroup(
-            TestKeys.temporary(), links, Set.of("c"), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
+    group = new PeerGroup(TestKeys.temporary(), links, Set.of("c"), PeerGroup.LOSS_DETECTION_MS);
   }
 
   @BeforeAll
@@ -124,7 +122,7 @@ abstract class JGroupsLinkTests {
     Thread.sleep(2_500); // Wait more than twice the previous timeout.
     List<Peer.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
-    setLossDetection(LinkSettings.DEFAULT_LOSS_DETECTION_MS);
+    setLossDetection(PeerGroup.LOSS_DETECTION_MS);
 
     assertEquals(List.of(), seen.stream().filter(line -> line.text().startsWith("VIEW")).toList());
     detectsFrozenMemberAndItsRecovery();

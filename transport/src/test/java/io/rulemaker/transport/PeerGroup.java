@@ -11,6 +11,8 @@ import java.util.Set;
 
 /** Runs members a, b and c on free ports of this host. */
 final class PeerGroup implements AutoCloseable {
+  static final int LOSS_DETECTION_MS = 1_000;
+
   private final TestKeys keys;
   private final Set<String> processes;
   private final int timeoutMs;
@@ -19,7 +21,7 @@ final class PeerGroup implements AutoCloseable {
 
   /** Creates a group whose members have one address each, and run in this process. */
   PeerGroup(TestKeys keys) {
-    this(keys, 1, Set.of(), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
+    this(keys, 1, Set.of(), LOSS_DETECTION_MS);
   }
 
   /**

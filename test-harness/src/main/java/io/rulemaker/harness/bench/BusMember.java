@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 final class BusMember {
   private static final int RESOURCES = 20;
-  private static final int JGROUPS_LEASE_MS = LinkSettings.DEFAULT_LOSS_DETECTION_MS;
+  private static final int JGROUPS_LEASE_MS = 1_000;
 
   private BusMember() {}
 

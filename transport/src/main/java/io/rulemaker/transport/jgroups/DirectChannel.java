@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.identity.KeyExchange;
@@ -84,11 +85,11 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
 
   @Override
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
-    if (settings.lossDetectionMs() < LinkSettings.MIN_LOSS_DETECTION_MS) {
+    if (settings.lossDetectionMs() < LossDetection.MIN_MS) {
       throw new LinkException(
           ("loss-detection of %s ms is below the minimum of %s ms: a busy host would be"
                   + " declared lost")
-              .formatted(settings.lossDetectionMs(), LinkSettings.MIN_LOSS_DETECTION_MS),
+              .formatted(settings.lossDetectionMs(), LossDetection.MIN_MS),
           null);
     }
     addresses = Addresses.parse("address of this node", settings.addresses());

@@ -2,7 +2,7 @@ package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.PeerLink;
-import io.rulemaker.transport.LinkSettings;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -224,7 +224,7 @@ final class ExecutorSession {
   private synchronized Map.Entry<Long, byte[]> awaitFrame(int link, Socket socket, long written)
       throws InterruptedException {
     // A peer that has just started still uses the default timeout.
-    int timeoutMs = Math.min(owner.lossDetectionMs(), LinkSettings.DEFAULT_LOSS_DETECTION_MS);
+    long timeoutMs = Math.min(owner.lossDetectionMs(), LossDetection.DEFAULT.ms());
     if (sockets[link] == socket && unacknowledged.higherKey(written) == null) {
       wait(timeoutMs / HEARTBEATS_PER_TIMEOUT);
     }

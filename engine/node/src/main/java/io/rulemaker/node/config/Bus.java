@@ -1,5 +1,6 @@
 package io.rulemaker.node.config;
 
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.jgroups.ExecutorChannel;
@@ -42,12 +43,12 @@ public sealed interface Bus {
 
     @Override
     public int lossDetectionMs() {
-      return LinkSettings.DEFAULT_LOSS_DETECTION_MS;
+      return (int) LossDetection.DEFAULT.ms();
     }
 
     @Override
     public int minFailureDetectionMs() {
-      return LinkSettings.MIN_LOSS_DETECTION_MS;
+      return (int) LossDetection.MIN_MS;
     }
   }
 
