@@ -34,7 +34,7 @@ abstract class KafkaLinkTests {
    * The loss detection time while a test waits for a failure to be detected. It is shorter than the
    * default to save time.
    */
-  private static final int LOSS_DETECTION_MS = 2_000;
+  private static final int LOSS_DETECTION_MS = 1_000;
 
   /** The loss detection time at all other times, so that a busy host causes no failure. */
   private static final int LONG_TIMEOUT_MS = 15_000;
@@ -283,8 +283,6 @@ abstract class KafkaLinkTests {
   @Test
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
-    // A producer keeps the delivery timeout that it starts with, and a broker that has just
-    // restarted can take longer than LOSS_DETECTION_MS to accept a message.
     setTimeout(LONG_TIMEOUT_MS);
     Map<String, Integer> marks = marks();
     try (Peer x = executor("x");

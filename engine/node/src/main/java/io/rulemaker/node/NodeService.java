@@ -350,7 +350,7 @@ public final class NodeService {
         timeout,
         LossDetection.PROPERTY);
     int configuredMs = config.lossDetectionMs();
-    if (configuredMs != timeout.ms() && configuredMs != config.bus().lossDetectionMs()) {
+    if (configuredMs != timeout.ms() && configuredMs != LossDetection.DEFAULT.ms()) {
       LOG.warn(
           "Ignoring 'loss-detection: {}' in node.yaml: the cluster-wide value takes precedence."
               + " Remove the line, and use 'rulemaker property set loss-detection=...'",

@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.fixtures.BrokerSettings;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.harness.lab.cluster.ClusterKeys;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
@@ -27,7 +28,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;
   private static final int PARTITIONS = 128;
-  private static final int LEASE_MS = KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
+
+  /** The loss detection time of the Kafka benchmarks, in ms. */
+  static final int LEASE_MS = (int) LossDetection.DEFAULT.ms();
 
   private final int count;
   private final int lost;

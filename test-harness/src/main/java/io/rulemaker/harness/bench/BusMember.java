@@ -10,7 +10,6 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
-import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -49,8 +48,7 @@ final class BusMember {
   static BenchNetwork open(String bus, Path keys, String name, Map<String, String> members)
       throws InterruptedException, LinkException {
     BenchNetwork network = new BenchNetwork(each -> channel(bus, keys, each, members));
-    int leaseMs =
-        bus.equals("jgroups") ? JGROUPS_LEASE_MS : KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
+    int leaseMs = bus.equals("jgroups") ? JGROUPS_LEASE_MS : BrokerFleet.LEASE_MS;
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(members.keySet()), false, false, false, null);
     network.attach(

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -44,6 +45,8 @@ public final class KafkaChannel implements MemberChannel {
   private final KafkaViewTracker views;
   private final KafkaClients clients;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
+  private final BrokerSilence silence =
+      new BrokerSilence(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
   private Consumer<Arrival> arrivalListener;
   private EncryptedRecordCodec records;
   private KeyExchange keys;
@@ -53,7 +56,6 @@ public final class KafkaChannel implements MemberChannel {
 
   private volatile boolean closing;
   private long openedNs;
-  private long lastReceivedNs;
   private long backoffMs;
 
   /** Whether the brokers have denied access to a node that has never been connected. */
@@ -84,6 +86,7 @@ public final class KafkaChannel implements MemberChannel {
       throw e;
     }
     thread.start();
+    DaemonThread.begin(this::detectStalls, "kafka-stalls");
     keys.start(announcement::set, () -> {}, () -> arrivalListener.accept(new Arrival.Removed()));
   }
 
@@ -92,7 +95,13 @@ public final class KafkaChannel implements MemberChannel {
         records,
         () ->
             new PresencePublisher(
-                settings, instance, records, views.members(), views.executors(), warnings),
+                settings,
+                instance,
+                records,
+                views.members(),
+                views.executors(),
+                warnings,
+                this::onBrokersHeard),
         this::outranked);
     if (keys.hasKeysToAnnounce()) {
       clients.presence().announce(keys.announcement());
@@ -101,9 +110,17 @@ public final class KafkaChannel implements MemberChannel {
     views.executors().resume();
     deniedAtStartup = false;
     openedNs = System.nanoTime();
-    lastReceivedNs = openedNs;
+    silence.restart();
     backoffMs = 0;
     clients.presence().join();
+  }
+
+  /** Runs on its own thread, because the clients block while the brokers are unavailable. */
+  private void detectStalls() {
+    while (!closing) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BrokerSilence.TICK_MS));
+      silence.tick();
+    }
   }
 
   private void run() {
@@ -121,7 +138,7 @@ public final class KafkaChannel implements MemberChannel {
         checkView(now);
         if (clients.presence().isRejected()) {
           disconnectIfRejected();
-        } else if (views.view().cutOff() && silenceNs(now) > nanos(MAX_SILENCE_MS)) {
+        } else if (views.view().cutOff() && silence.ms() > MAX_SILENCE_MS) {
           clients.reset();
         } else {
           backoffMs = 0;
@@ -213,8 +230,16 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {
-    views.members().recordPresence(presence, record.offset(), record.timestamp());
-    lastReceivedNs = System.nanoTime();
+    views.onMemberPresence(presence, record);
+    onBrokersHeard();
+  }
+
+  /** Called when the brokers deliver a member's heartbeat or acknowledge this executor's. */
+  private void onBrokersHeard() {
+    silence
+        .end(settings.lossDetectionMs())
+        .filter(miss -> !views.view().cutOff())
+        .ifPresent(miss -> arrivalListener.accept(new Arrival.NearlyLost(miss)));
   }
 
   /** Logs why the brokers cannot be used, reports this node as isolated, and disconnects. */
@@ -235,7 +260,7 @@ public final class KafkaChannel implements MemberChannel {
     if (now - openedNs < nanos(3 * settings.heartbeatMs())) {
       return;
     }
-    if (silenceNs(now) > nanos(settings.lossDetectionMs())) {
+    if (silence.ms() > settings.silenceLimitMs()) {
       views.reportIsolated("the brokers do not respond");
     } else if (clients.presence().isPresent()) {
       views.reportPresent();
@@ -244,12 +269,6 @@ public final class KafkaChannel implements MemberChannel {
         && views.view().members().size() > 1) {
       outranked("its heartbeats timed out, so the other members consider it lost");
     }
-  }
-
-  /** Returns the time since the brokers last delivered or acknowledged a heartbeat. */
-  private long silenceNs(long now) {
-    long lastAckNs = settings.executor() ? clients.presence().lastAckNs() : lastReceivedNs;
-    return now - Math.max(lastReceivedNs, lastAckNs);
   }
 
   private static long nanos(int ms) {

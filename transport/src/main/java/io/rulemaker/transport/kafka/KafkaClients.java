@@ -125,7 +125,7 @@ final class KafkaClients {
     KafkaSettings settings = currentSettings.get();
     Duration timeout = Duration.ofMillis(settings.heartbeatMs() / 2);
     try {
-      ConsumerRecords<byte[], byte[]> arrived = consumer.poll(timeout);
+      ConsumerRecords<byte[], byte[]> arrived = consumer.poll(presencePublisher.pollTimeout());
       if (hasBrokerTimestamps(arrived) && !arePartitionsMissing(settings, timeout)) {
         return arrived;
       }
@@ -229,10 +229,8 @@ final class KafkaClients {
     // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
     properties.put("default.api.timeout.ms", String.valueOf(BROKER_CONNECT_TIMEOUT_MS));
-    if (settings.executor()) {
-      // The leader's heartbeats end a fetch sooner, so hundreds of executors send no empty ones.
-      properties.putIfAbsent("fetch.max.wait.ms", String.valueOf(2 * settings.heartbeatMs()));
-    }
+    // Keep the default fetch.max.wait.ms, also on executors. After reconnecting, the first fetches
+    // may omit a partition, whose records are delayed until those fetches end.
     return new KafkaConsumer<>(
         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }

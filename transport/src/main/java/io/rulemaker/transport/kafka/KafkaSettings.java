@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import io.rulemaker.scheduler.config.LossDetection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  * @param client additional Kafka client properties, such as those for TLS and SASL
  * @param replication the replication factor of newly created topics
  * @param key the file with this node's private key
- * @param lossDetectionMs how long a member may be unresponsive before it is considered failed
+ * @param lossDetectionMs the loss detection time; see {@link #silenceLimitMs}
  * @param executor whether this node is an executor, which has no vote
  */
 public record KafkaSettings(
@@ -32,8 +33,6 @@ public record KafkaSettings(
     int lossDetectionMs,
     boolean executor) {
 
-  public static final int DEFAULT_LOSS_DETECTION_MS = 3_000;
-
   /**
    * The minimum loss detection time. With a lower value, a broker pause would look like a member
    * failure.
@@ -41,6 +40,15 @@ public record KafkaSettings(
   public static final int MIN_LOSS_DETECTION_MS = 1_000;
 
   public static final int DEFAULT_REPLICATION_FACTOR = 3;
+
+  /** The longest heartbeat interval of a member, in ms. */
+  private static final int MAX_HEARTBEAT_MS = 375;
+
+  /** The time that a client may need after a disturbance: a retransmitted SYN and its requests. */
+  private static final int RECOVERY_MS = 1_650;
+
+  /** Allows for a retransmitted SYN and a TLS handshake. */
+  private static final int MIN_REQUEST_TIMEOUT_MS = 2_000;
 
   /** The client properties that operators cannot override, because safety depends on them. */
   private static final Set<String> RESERVED_PROPERTIES =
@@ -96,7 +104,17 @@ public record KafkaSettings(
     Map<String, Object> properties = new HashMap<>(client);
     properties.put("bootstrap.servers", brokers);
     properties.putIfAbsent("client.id", "rulemaker-" + cluster + "-" + node);
+    // TCP doubles its retransmission interval, which would double the length of a disturbance, so
+    // a client replaces a connection that does not respond. An open client keeps these timeouts.
+    // They are therefore the same for all usual loss detection times, up to 10 s.
+    long timeoutMs = Math.max(MIN_REQUEST_TIMEOUT_MS, new LossDetection(lossDetectionMs).leaseMs());
+    properties.put("request.timeout.ms", String.valueOf(timeoutMs));
+    properties.putIfAbsent("socket.connection.setup.timeout.ms", String.valueOf(timeoutMs));
+    properties.putIfAbsent(
+        "socket.connection.setup.timeout.max.ms",
+        properties.get("socket.connection.setup.timeout.ms"));
     properties.putIfAbsent("reconnect.backoff.max.ms", "500");
+    properties.putIfAbsent("retry.backoff.max.ms", "200");
     // Disable client metrics: nothing reads them, and each client registers a hundred or more.
     properties.putIfAbsent("metric.reporters", "");
     properties.putIfAbsent("enable.metrics.push", "false");
@@ -104,12 +122,28 @@ public record KafkaSettings(
   }
 
   /**
-   * Returns the heartbeat interval in ms, which is longer for executors because they are numerous.
-   * Raising the loss detection time above its default does not lengthen the interval, because other
-   * nodes may still use the old timeout.
+   * Returns the heartbeat interval in ms, which is longer for executors, because they are numerous,
+   * if they still tolerate a disturbance. It has an upper limit, because other nodes may use a
+   * shorter loss detection time.
    */
   int heartbeatMs() {
-    return Math.min(lossDetectionMs, DEFAULT_LOSS_DETECTION_MS) / (executor ? 4 : 8);
+    int memberMs = Math.min(lossDetectionMs / 8, MAX_HEARTBEAT_MS);
+    // A silence begins with the last heartbeat before the disturbance.
+    long spareMs =
+        silenceLimitMs() - new LossDetection(lossDetectionMs).toleratedMs() - RECOVERY_MS;
+    return executor && spareMs >= 2 * memberMs ? 2 * memberMs : memberMs;
+  }
+
+  /**
+   * Returns how long a node or the brokers may be silent, in ms: the loss detection time, and one
+   * lease in which the clients reconnect.
+   */
+  static long silenceLimitMs(int lossDetectionMs) {
+    return lossDetectionMs + new LossDetection(lossDetectionMs).leaseMs();
+  }
+
+  long silenceLimitMs() {
+    return silenceLimitMs(lossDetectionMs);
   }
 
   /** Returns these settings with another loss detection time, in ms. */

@@ -62,9 +62,20 @@ final class KafkaViewTracker {
     executors.setLossDetectionMs(ms);
   }
 
+  void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {
+    track(memberPresence, presence, record);
+  }
+
+  private void track(PresenceTracker tracker, Presence presence, ConsumerRecord<?, ?> record) {
+    tracker
+        .recordPresence(presence, record.offset(), record.timestamp())
+        .filter(miss -> !miss.node().equals(settings.get().node()))
+        .ifPresent(miss -> listener.accept(new Arrival.NearlyLost(miss)));
+  }
+
   void onExecutorPresence(Presence presence, ConsumerRecord<?, ?> record) {
     if (presence.executor()) {
-      executors.recordPresence(presence, record.offset(), record.timestamp());
+      track(executors, presence, record);
     } else {
       executors.tick(record.timestamp());
     }

@@ -2,16 +2,22 @@ package io.rulemaker.transport.kafka;
 
 import io.rulemaker.common.DaemonThread;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
@@ -37,6 +43,18 @@ import org.slf4j.LoggerFactory;
 final class MessageSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
 
+  /**
+   * How long a producer retries at least, in ms. An open producer keeps its timeouts, so they must
+   * also suit a loss detection time that is raised later.
+   */
+  private static final long MIN_DELIVERY_TIMEOUT_MS = 30_000;
+
+  /** Kafka's default for {@code transaction.max.timeout.ms}. */
+  private static final long MAX_TRANSACTION_TIMEOUT_MS = 900_000;
+
+  /** How long a call to a producer blocks before the sender checks whether its task has expired. */
+  private static final long MAX_BLOCK_MS = 1_000;
+
   /** A task for the sender thread. Tasks are executed in order. */
   private sealed interface Task {
     /** Writes a message to each of several receivers. */
@@ -57,6 +75,7 @@ final class MessageSender implements AutoCloseable {
   private final Producer<byte[], byte[]> plainProducer;
   private final RepeatedWarnings warnings;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages");
+  private final Deque<Future<?>> unacknowledged = new ArrayDeque<>();
   private Producer<byte[], byte[]> leaderProducer;
   private boolean leads;
 
@@ -82,18 +101,21 @@ final class MessageSender implements AutoCloseable {
     thread.start();
   }
 
-  /** Creates a producer that delivers records once and in order, within the loss detection time. */
+  /** Creates a producer that delivers records once and in order, across reconnections. */
   static Producer<byte[], byte[]> producer(KafkaSettings settings, Map<String, String> overrides) {
     Map<String, Object> properties = settings.common();
     properties.put("acks", "all");
     properties.put("enable.idempotence", "true");
     properties.put("linger.ms", "0");
     properties.put("max.request.size", String.valueOf(KafkaTopics.MAX_RECORD_BYTES));
-    properties.put("max.block.ms", String.valueOf(settings.lossDetectionMs()));
-    properties.put("request.timeout.ms", String.valueOf(settings.lossDetectionMs()));
-    properties.put("delivery.timeout.ms", String.valueOf(settings.lossDetectionMs()));
+    properties.put("max.block.ms", String.valueOf(MAX_BLOCK_MS));
+    properties.put("delivery.timeout.ms", String.valueOf(deliveryTimeoutMs(settings)));
     properties.putAll(overrides);
     return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  private static long deliveryTimeoutMs(KafkaSettings settings) {
+    return Math.max(MIN_DELIVERY_TIMEOUT_MS, settings.silenceLimitMs());
   }
 
   /**
@@ -176,8 +198,42 @@ final class MessageSender implements AutoCloseable {
   }
 
   private boolean isStale(long atNs) {
-    return System.nanoTime() - atNs
-        > TimeUnit.MILLISECONDS.toNanos(settings.get().lossDetectionMs());
+    return remainingNs(atNs) < 0;
+  }
+
+  private long remainingNs(long atNs) {
+    return atNs
+        + TimeUnit.MILLISECONDS.toNanos(settings.get().silenceLimitMs())
+        - System.nanoTime();
+  }
+
+  /** Repeats a call to a producer while it times out, until a task of the given age expires. */
+  private void await(long atNs, Runnable call) {
+    while (true) {
+      try {
+        call.run();
+        return;
+      } catch (TimeoutException e) {
+        if (isStale(atNs)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Lets earlier messages precede the leader's. Unlike a producer's flush, it has a timeout. */
+  private void flush() {
+    long startNs = System.nanoTime();
+    while (!unacknowledged.isEmpty()) {
+      try {
+        unacknowledged.remove().get(remainingNs(startNs), TimeUnit.NANOSECONDS);
+      } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
+        LOG.debug("Becoming the leader with an unacknowledged message: {}", e.toString());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+    }
   }
 
   private void setLeader(boolean isLeader) {
@@ -186,9 +242,10 @@ final class MessageSender implements AutoCloseable {
     if (!isLeader) {
       return;
     }
-    plainProducer.flush();
+    flush();
     String id = settings.get().leaderTransactionalId();
-    String timeoutMs = String.valueOf(2 * settings.get().lossDetectionMs());
+    String timeoutMs =
+        String.valueOf(Math.min(2 * deliveryTimeoutMs(settings.get()), MAX_TRANSACTION_TIMEOUT_MS));
     try {
       leaderProducer =
           producer(
@@ -200,7 +257,7 @@ final class MessageSender implements AutoCloseable {
       return;
     }
     try {
-      leaderProducer.initTransactions();
+      await(System.nanoTime(), leaderProducer::initTransactions);
     } catch (KafkaException e) {
       onWriteFailure(e);
     }
@@ -215,7 +272,6 @@ final class MessageSender implements AutoCloseable {
         return; // This member has lost its leadership but has not stepped down yet.
       }
       if (!leads) {
-        writes.stream().findFirst().ifPresent(this::awaitMetadata);
         writes.forEach(this::produce);
         actions.forEach(Runnable::run);
         return;
@@ -224,9 +280,9 @@ final class MessageSender implements AutoCloseable {
       leaderProducer.beginTransaction();
       writes.forEach(this::produce);
       if (!actions.isEmpty()) {
-        leaderProducer.send(records.leadershipCheck());
+        produce(records.leadershipCheck(), startNs);
       }
-      leaderProducer.commitTransaction();
+      await(startNs, leaderProducer::commitTransaction);
       if (isStale(startNs)) {
         onWriteFailure(new KafkaException("the brokers did not acknowledge in time"));
         return;
@@ -243,34 +299,35 @@ final class MessageSender implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits for the metadata of the message topic until a write expires. An executor's producer also
-   * writes heartbeats and therefore blocks only briefly, after which it would drop the message.
-   */
-  private void awaitMetadata(Task.Write write) {
-    while (!isStale(write.atNs())) {
+  private void produce(Task.Write write) {
+    for (Map.Entry<String, String> to : write.receivers().entrySet()) {
+      Optional<ProducerRecord<byte[], byte[]>> record =
+          leads
+              ? records.action(to.getKey(), to.getValue(), write.body())
+              : records.message(to.getKey(), to.getValue(), write.body());
       try {
-        plainProducer.partitionsFor(settings.get().messagesTopic());
-        return;
+        record.ifPresent(it -> produce(it, write.atNs()));
       } catch (TimeoutException e) {
-        LOG.debug("Waiting for the metadata of the message topic: {}", e.getMessage());
+        if (leads) {
+          throw e;
+        }
+        onCompletion(null, e);
       }
     }
   }
 
-  private void produce(Task.Write write) {
-    write
-        .receivers()
-        .forEach(
-            (to, instance) -> {
-              if (leads) {
-                records.action(to, instance, write.body()).ifPresent(leaderProducer::send);
-              } else {
-                records
-                    .message(to, instance, write.body())
-                    .ifPresent(record -> plainProducer.send(record, this::onCompletion));
-              }
-            });
+  private void produce(ProducerRecord<byte[], byte[]> record, long atNs) {
+    Producer<byte[], byte[]> producer = leads ? leaderProducer : plainProducer;
+    // A producer that has lost all connections discards its metadata, and would drop the record.
+    await(atNs, () -> producer.partitionsFor(record.topic()));
+    if (leads) {
+      producer.send(record);
+      return;
+    }
+    while (!unacknowledged.isEmpty() && unacknowledged.peek().isDone()) {
+      unacknowledged.remove();
+    }
+    unacknowledged.add(producer.send(record, this::onCompletion));
   }
 
   private void onCompletion(Object metadata, Exception failure) {

@@ -25,6 +25,7 @@ final class PresencePublisher implements AutoCloseable {
   private final PresenceTracker members;
   private final PresenceTracker executors;
   private final RepeatedWarnings warnings;
+  private final Runnable acknowledged;
   private final Producer<byte[], byte[]> producer;
   private long joinedNs;
   private long lastHeartbeatNs;
@@ -40,22 +41,28 @@ final class PresencePublisher implements AutoCloseable {
   /** The offset of the last record that this executor wrote. */
   private volatile long lastWrittenOffset;
 
-  private volatile long lastAckNs = System.nanoTime();
   private long lastAckBrokerMs;
 
+  /**
+   * Creates the publisher and its producer.
+   *
+   * @param acknowledged called when the brokers acknowledge an executor's heartbeat
+   */
   PresencePublisher(
       KafkaSettings settings,
       String instance,
       EncryptedRecordCodec records,
       PresenceTracker members,
       PresenceTracker executors,
-      RepeatedWarnings warnings) {
+      RepeatedWarnings warnings,
+      Runnable acknowledged) {
     this.settings = settings;
     this.instance = instance;
     this.records = records;
     this.members = members;
     this.executors = executors;
     this.warnings = warnings;
+    this.acknowledged = acknowledged;
     this.producer =
         MessageSender.producer(
             settings, Map.of("max.block.ms", String.valueOf(settings.heartbeatMs())));
@@ -93,9 +100,11 @@ final class PresencePublisher implements AutoCloseable {
         && members.members().contains(settings.node());
   }
 
-  /** Returns when the brokers last acknowledged a heartbeat, as a {@link System#nanoTime} value. */
-  long lastAckNs() {
-    return lastAckNs;
+  /** Returns how long a read may block: half an interval, or until the next heartbeat is due. */
+  Duration pollTimeout() {
+    long intervalMs = settings.heartbeatMs();
+    long dueInMs = intervalMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastHeartbeatNs);
+    return Duration.ofMillis(dueInMs > 0 ? Math.min(dueInMs, intervalMs / 2) : intervalMs / 2);
   }
 
   /**
@@ -168,11 +177,11 @@ final class PresencePublisher implements AutoCloseable {
 
   /** Handles an acknowledged record; called in record order. */
   private void onAcknowledged(RecordMetadata metadata, boolean joins) {
-    lastAckNs = System.nanoTime();
+    acknowledged.run();
     lastWrittenOffset = metadata.hasOffset() ? metadata.offset() : lastWrittenOffset;
     if (joins) {
       rank = metadata.hasOffset() ? metadata.offset() : -1;
-    } else if (metadata.timestamp() - lastAckBrokerMs >= settings.lossDetectionMs()) {
+    } else if (metadata.timestamp() - lastAckBrokerMs >= settings.silenceLimitMs()) {
       rank = -1; // The members have considered this executor lost in the meantime.
     }
     lastAckBrokerMs = metadata.timestamp();

@@ -1,10 +1,12 @@
 package io.rulemaker.transport.kafka;
 
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Determines which nodes are present from their heartbeats. Time is measured by broker timestamps,
@@ -48,12 +50,13 @@ final class PresenceTracker {
   /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
   void setLossDetectionMs(int ms) {
     if (ms > lossDetectionMs) {
-      long lostAtMs = newestMs - lossDetectionMs;
+      long lostAtMs = newestMs - limitMs();
       seen.replaceAll(
           (node, last) ->
               last.atMs() > lostAtMs
                   ? last
-                  : new Seen(last.instance(), last.rank(), newestMs - ms));
+                  : new Seen(
+                      last.instance(), last.rank(), newestMs - KafkaSettings.silenceLimitMs(ms)));
     }
     lossDetectionMs = ms;
   }
@@ -67,14 +70,25 @@ final class PresenceTracker {
     seen.replaceAll((node, last) -> new Seen(last.instance(), -1, last.atMs()));
   }
 
-  void recordPresence(Presence presence, long offset, long brokerMs) {
+  private long limitMs() {
+    return KafkaSettings.silenceLimitMs(lossDetectionMs);
+  }
+
+  /** Returns whether a silence lasted more than half the loss detection time, but ended in time. */
+  static boolean isNearMiss(long silentMs, int lossDetectionMs) {
+    return silentMs > lossDetectionMs / 2
+        && silentMs < KafkaSettings.silenceLimitMs(lossDetectionMs);
+  }
+
+  /** Records a heartbeat, and returns the silence that it ends if that was a near miss. */
+  Optional<NearMiss> recordPresence(Presence presence, long offset, long brokerMs) {
     long atMs = advanceClock(brokerMs);
     Seen before = seen.get(presence.node());
     if (presence.leaving()) {
       if (before != null && before.instance().equals(presence.instance())) {
         seen.remove(presence.node());
       }
-      return;
+      return Optional.empty();
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
     // Ignore heartbeats that would restore an old rank: one that was in flight while its sender
@@ -84,16 +98,22 @@ final class PresenceTracker {
         !presence.executor()
             && before != null
             && before.rank() == rank
-            && atMs - before.atMs() >= lossDetectionMs;
+            && atMs - before.atMs() >= limitMs();
     // A lower rank in a join record, or of a node that has timed out, comes from a new topic.
     boolean outdated =
         before != null
             && rank < before.rank()
             && presence.rank() >= 0
-            && atMs - before.atMs() < lossDetectionMs;
-    if (!late && !outdated) {
-      seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
+            && atMs - before.atMs() < limitMs();
+    if (late || outdated) {
+      return Optional.empty();
     }
+    seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
+    // A local stall cannot contribute, because the silence is measured by the brokers' clock.
+    return Optional.ofNullable(before)
+        .filter(last -> last.instance().equals(presence.instance()))
+        .map(last -> new NearMiss(presence.node(), atMs - last.atMs(), 0))
+        .filter(miss -> isNearMiss(miss.silentMs(), lossDetectionMs));
   }
 
   /** Advances the clock to the broker timestamp of a record, without tracking its sender. */
@@ -128,7 +148,7 @@ final class PresenceTracker {
   /** Returns the nodes that are present, in join order. */
   List<String> members() {
     return seen.entrySet().stream()
-        .filter(entry -> entry.getValue().atMs() > newestMs - lossDetectionMs)
+        .filter(entry -> entry.getValue().atMs() > newestMs - limitMs())
         .sorted(Comparator.comparingLong(entry -> entry.getValue().rank()))
         .map(Map.Entry::getKey)
         .toList();

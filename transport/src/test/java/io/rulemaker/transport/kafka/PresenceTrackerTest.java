@@ -2,11 +2,14 @@ package io.rulemaker.transport.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PresenceTrackerTest {
+  /** Drops a node after 2 s: the loss detection time and one lease. */
   private final PresenceTracker presenceTracker = new PresenceTracker(1_000);
 
   private static Presence join(String node) {
@@ -15,6 +18,33 @@ class PresenceTrackerTest {
 
   private static Presence heartbeat(String node, long rank) {
     return new Presence(node, node + "1", rank, false, false, 0);
+  }
+
+  /** Records a heartbeat every 100 ms, so that the brokers appear to be available. */
+  private void heartbeats(String node, long rank, long fromMs, long untilMs) {
+    for (long atMs = fromMs; atMs <= untilMs; atMs += 100) {
+      presenceTracker.recordPresence(heartbeat(node, rank), 100, atMs);
+    }
+  }
+
+  @Test
+  void reportsNearMissOnceIfSilenceEndsInTime() {
+    presenceTracker.recordPresence(join("a"), 1, 100);
+    heartbeats("b", 2, 100, 600);
+    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 100, 600));
+    heartbeats("b", 2, 700, 2_500);
+    assertEquals(
+        Optional.of(new NearMiss("a", 1_900, 0)),
+        presenceTracker.recordPresence(heartbeat("a", 1), 100, 2_500));
+    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 100, 2_501));
+    heartbeats("b", 2, 2_600, 4_600);
+    assertEquals(Optional.empty(), presenceTracker.recordPresence(join("a"), 101, 4_600));
+  }
+
+  @Test
+  void doesNotReportBrokerOutageAsNearMissOfNode() {
+    presenceTracker.recordPresence(join("a"), 1, 100);
+    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 2, 1_000));
   }
 
   @Test
@@ -30,9 +60,9 @@ class PresenceTrackerTest {
   void dropsMemberAfterTimeoutMeasuredByBrokerClock() {
     presenceTracker.recordPresence(join("a"), 1, 10);
     presenceTracker.recordPresence(join("b"), 2, 500);
-    presenceTracker.recordPresence(heartbeat("b", 2), 3, 1_000);
+    heartbeats("b", 2, 600, 2_000);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.recordPresence(heartbeat("b", 2), 4, 1_010);
+    presenceTracker.recordPresence(heartbeat("b", 2), 4, 2_010);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
@@ -41,7 +71,7 @@ class PresenceTrackerTest {
     presenceTracker.recordPresence(join("a"), 1, 10);
     presenceTracker.recordPresence(join("b"), 2, 500);
     presenceTracker.recordPresence(join("c"), 3, 1_000);
-    presenceTracker.recordPresence(heartbeat("c", 3), 4, 1_400);
+    heartbeats("c", 3, 1_100, 2_400);
 
     presenceTracker.setLossDetectionMs(10_000);
     presenceTracker.recordPresence(heartbeat("c", 3), 5, 5_000);
@@ -61,9 +91,9 @@ class PresenceTrackerTest {
       presenceTracker.recordPresence(heartbeat("b", 2), 4, atMs);
     }
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    // Node a has now been silent for over 1 s: 390 ms before the outage, plus 900 ms after the
+    // Node a has now been silent for over 2 s: 390 ms before the outage, plus 1,700 ms after the
     // last record of the grace period of 10 s.
-    presenceTracker.recordPresence(heartbeat("b", 2), 5, 70_500);
+    heartbeats("b", 2, 70_100, 71_300);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
@@ -117,10 +147,10 @@ class PresenceTrackerTest {
   void requiresRejoinAfterMemberIsConsideredFailed() {
     presenceTracker.recordPresence(join("a"), 1, 10);
     presenceTracker.recordPresence(join("b"), 2, 500);
-    presenceTracker.recordPresence(heartbeat("b", 2), 3, 800);
-    presenceTracker.recordPresence(heartbeat("a", 1), 4, 1_010);
+    heartbeats("b", 2, 600, 1_800);
+    presenceTracker.recordPresence(heartbeat("a", 1), 4, 2_010);
     assertEquals(List.of("b"), presenceTracker.members());
-    presenceTracker.recordPresence(join("a"), 5, 1_100);
+    presenceTracker.recordPresence(join("a"), 5, 2_100);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
@@ -138,12 +168,12 @@ class PresenceTrackerTest {
     PresenceTracker executors = new PresenceTracker(1_000);
     Presence heartbeat = new Presence("x", "x#1", 7, false, true, 0);
     executors.recordPresence(heartbeat, 8, 10_000);
-    for (long atMs = 10_250; atMs <= 11_500; atMs += 250) {
+    for (long atMs = 10_250; atMs <= 12_500; atMs += 250) {
       executors.tick(atMs);
     }
     assertEquals(List.of(), executors.members());
 
-    executors.recordPresence(heartbeat, 20, 11_600);
+    executors.recordPresence(heartbeat, 20, 12_600);
 
     assertEquals(List.of("x"), executors.members());
   }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class ThreeBrokersTest {
+  private static final int LOSS_DETECTION_MS = 2_000;
+
   @TempDir Path directory;
   private final List<LocalBroker> brokers = new ArrayList<>();
 
@@ -42,14 +44,7 @@ class ThreeBrokersTest {
   private WatchedMember member(String name, TestKeys keys) throws Exception {
     return new WatchedMember(
         new KafkaSettings(
-            name,
-            "three",
-            addresses(),
-            Map.of(),
-            3,
-            keys.of(name),
-            KafkaSettings.DEFAULT_LOSS_DETECTION_MS,
-            false));
+            name, "three", addresses(), Map.of(), 3, keys.of(name), LOSS_DETECTION_MS, false));
   }
 
   /**

@@ -18,9 +18,6 @@ public sealed interface Bus {
   /** Creates a node's channel without opening it. */
   MemberChannel channel(NodeConfig config);
 
-  /** Returns the default failure detection timeout in milliseconds. */
-  int lossDetectionMs();
-
   /** Returns the minimum configurable failure detection timeout in milliseconds. */
   int minFailureDetectionMs();
 
@@ -39,11 +36,6 @@ public sealed interface Bus {
       return config.role().isExecutor()
           ? new ExecutorChannel(settings)
           : new JGroupsChannel(settings);
-    }
-
-    @Override
-    public int lossDetectionMs() {
-      return (int) LossDetection.DEFAULT.ms();
     }
 
     @Override
@@ -76,11 +68,6 @@ public sealed interface Bus {
               config.key(),
               config.lossDetectionMs(),
               config.role().isExecutor()));
-    }
-
-    @Override
-    public int lossDetectionMs() {
-      return KafkaSettings.DEFAULT_LOSS_DETECTION_MS;
     }
 
     @Override

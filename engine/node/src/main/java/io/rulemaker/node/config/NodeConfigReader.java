@@ -13,6 +13,7 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.https.HttpsSettings;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,7 +174,7 @@ public final class NodeConfigReader {
             time(
                 "/loss-detection",
                 written.lossDetection(),
-                bus.lossDetectionMs(),
+                LossDetection.DEFAULT.ms(),
                 minTimeout,
                 "10min"),
         time("/decision-timeout", written.decisionTimeout(), DECISION_TIMEOUT_MS, "1s", "1h"),

@@ -160,7 +160,7 @@ class NodeConfigReaderTest {
         config.bus());
     assertEquals(Set.of("s1", "s2", "s3"), config.members().keySet());
     assertEquals(config, read(KAFKA.replace("[s1, s2, s3]", "{s1: , s2: '', s3: []}")));
-    assertEquals(3000, config.lossDetectionMs());
+    assertEquals(7000, config.lossDetectionMs());
   }
 
   @Test
