@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Compare the failover times and scalability of Rulemaker, Pacemaker and keepalived.",
+      "Compare the failover times, tolerated disturbances and scalability of Rulemaker, Pacemaker"
+          + " and keepalived.",
       "The results replace those of the same benchmarks in docs/design/performance/results.json,"
           + " from which the tables and plots of the performance page are generated. Use an idle"
           + " machine; all benchmarks together take several hours."
@@ -46,7 +47,7 @@ final class LabCompareCommand extends TemporaryLabCommand {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "5",
-      description = "Number of runs of each benchmark (default: 5).")
+      description = "Number of runs of each failover and scale benchmark (default: 5).")
   private int runs;
 
   @Option(names = "--no-save", description = "Print the results without changing any file.")

@@ -2,8 +2,10 @@ package io.rulemaker.harness.lab.compare;
 
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.cluster.AddressMonitor;
 import io.rulemaker.harness.lab.cluster.WebMonitor.Outage;
+import io.rulemaker.harness.lab.compare.Contender.Product;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +17,18 @@ interface AddressService extends AutoCloseable {
   /** The longest wait for the hosts to become idle. With frequent heartbeats, they never do. */
   int IDLE_WAIT_SECONDS = 8;
 
+  /** Creates the lab, and starts the product with the configuration of a case. */
+  static AddressService start(LabPlan plan, FailoverCase failover, Contender contender)
+      throws LabException {
+    return contender.product == Product.KEEPALIVED
+        ? KeepalivedAddress.start(plan, contender)
+        : ClusterAddress.start(plan, failover, contender);
+  }
+
   Lab lab();
+
+  /** Waits until the powered-on hosts have no pending actions, if the product reports that. */
+  default void awaitConverged() throws LabException {}
 
   /**
    * Waits until all hosts have joined and are idle, and puts the address where the case needs it.

@@ -70,6 +70,11 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
   }
 
   @Override
+  public void awaitConverged() throws LabException {
+    cluster.awaitConverged(LIMIT_MS);
+  }
+
+  @Override
   public void prepare(AddressMonitor addresses) throws LabException {
     // The leader can change while the hosts are starting, so check the placement after the wait.
     for (int attempt = 0; attempt < MAX_PLACEMENTS; attempt++) {
@@ -108,7 +113,7 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
     if (failover == FailoverCase.MOVE) {
       cluster.stack().clearMove(lab(), host, resource());
     } else {
-      cluster.awaitConverged(LIMIT_MS);
+      awaitConverged();
       lab().powerOn(host);
       startUnmanagedServer(host);
     }

@@ -40,8 +40,10 @@ public final class Comparison {
    * SECTION/CASE/STACK}, in which {@code *} matches any text within a part.
    */
   public static Comparison select(List<String> patterns) throws CommandFailure {
-    List<Benchmark> all = new ArrayList<>();
-    Stream.of(FailoverCase.values()).forEach(failover -> all.addAll(failover.benchmarks()));
+    List<FailoverBenchmark> failovers =
+        Stream.of(FailoverCase.values()).flatMap(each -> each.benchmarks().stream()).toList();
+    List<Benchmark> all = new ArrayList<>(failovers);
+    failovers.stream().map(FailoverBenchmark::tolerance).distinct().forEach(all::add);
     ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
     if (patterns.isEmpty()) {
       throw new CommandFailure(
@@ -76,6 +78,10 @@ public final class Comparison {
   public Optional<String> unmetRequirement() {
     if (uses(Product.KEEPALIVED) && !LabRequirements.has("keepalived")) {
       return Optional.of("'keepalived' is not installed (package keepalived)");
+    }
+    if (benchmarks.stream().anyMatch(ToleranceBenchmark.class::isInstance)
+        && !LabRequirements.has("nft")) {
+      return Optional.of("'nft' is not installed (package nftables)");
     }
     return uses(Product.PACEMAKER) ? PacemakerStack.unmetRequirement() : Optional.empty();
   }
@@ -129,7 +135,8 @@ public final class Comparison {
   /** Returns the recorded runs of a benchmark; fails if they are from another kind of machine. */
   private static Optional<Series> recorded(
       Benchmark benchmark, PerformancePage page, Conditions conditions) throws LabException {
-    Optional<Series> series = LabIo.get("read the results", page::results).of(benchmark);
+    Optional<Series> series =
+        LabIo.get("read the results", page::results).of(benchmark).filter(Series::isCurrent);
     if (series.isPresent()) {
       conditions.requireSameMachine(series.get().conditions());
     }

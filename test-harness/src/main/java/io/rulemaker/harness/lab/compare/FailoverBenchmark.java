@@ -28,7 +28,7 @@ record FailoverBenchmark(FailoverCase failover, Contender contender) implements 
   public List<Run> measure(Settings settings) throws LabException {
     LabPlan plan = settings.plan(WebCluster.hosts(failover.hosts));
     String address = plan.address(AddressService.ADDRESS_NUMBER);
-    try (AddressService service = start(plan);
+    try (AddressService service = AddressService.start(plan, failover, contender);
         WebMonitor web = new WebMonitor(service.lab(), address, POLL_MS);
         AddressMonitor addresses = new AddressMonitor(service.lab(), address)) {
       web.awaitPage(0, LIMIT_MS);
@@ -36,10 +36,22 @@ record FailoverBenchmark(FailoverCase failover, Contender contender) implements 
     }
   }
 
-  private AddressService start(LabPlan plan) throws LabException {
-    return contender.product == Product.KEEPALIVED
-        ? KeepalivedAddress.start(plan, contender)
-        : ClusterAddress.start(plan, failover, contender);
+  String label() {
+    return contender.label(failover.hosts);
+  }
+
+  /** Returns the benchmark that disturbs the leader of the same kind of cluster. */
+  ToleranceBenchmark tolerance() {
+    FailoverCase cluster =
+        switch (failover) {
+          case FOLLOWER, LEADER, FENCED_FOLLOWER, FENCED_LEADER ->
+              contender.product == Product.KEEPALIVED
+                  ? FailoverCase.LEADER
+                  : FailoverCase.FENCED_LEADER;
+          case WITNESS_FOLLOWER, WITNESS_LEADER -> FailoverCase.WITNESS_LEADER;
+          case APACHE, MOVE -> FailoverCase.APACHE;
+        };
+    return new ToleranceBenchmark(cluster, contender);
   }
 
   /** The running lab and its monitors. */

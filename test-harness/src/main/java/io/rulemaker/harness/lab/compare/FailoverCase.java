@@ -55,7 +55,10 @@ enum FailoverCase {
     return switch (this) {
       case LEADER -> true; // With VRRP, the host that has the address is always the leader.
       case WITNESS_FOLLOWER, WITNESS_LEADER -> contender.product == Product.RULEMAKER;
-      case MOVE -> contender == Contender.RULEMAKER || contender == Contender.PACEMAKER;
+      case MOVE ->
+          contender.product == Product.RULEMAKER
+              ? contender != Contender.RULEMAKER_LAN
+              : contender == Contender.PACEMAKER;
       default -> contender.product != Product.KEEPALIVED;
     };
   }

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Presents the results of the failover benchmarks. */
 record FailoverReport(Results results) {
+  private static final String NOT_MEASURED = "not measured";
   private static final String NOT_SPLIT = "not split";
 
   /** Returns a Markdown table for each case. */
@@ -22,7 +24,9 @@ record FailoverReport(Results results) {
   }
 
   private Table table(FailoverCase failover) {
-    List<String> header = new ArrayList<>(List.of("stack", "downtime", "range", "runs"));
+    List<String> header = new ArrayList<>(List.of("stack", "downtime"));
+    Metric.TOLERANCES.forEach(metric -> header.add(metric.label));
+    header.addAll(List.of("range", "runs"));
     columns(failover).forEach(metric -> header.add(metric.label));
     Table table = new Table(header);
     for (FailoverBenchmark benchmark : failover.benchmarks()) {
@@ -30,7 +34,7 @@ record FailoverReport(Results results) {
           results
               .of(benchmark)
               .map(series -> row(benchmark, series))
-              .orElse(List.of(benchmark.contender().label, "not measured")));
+              .orElse(List.of(benchmark.label(), NOT_MEASURED)));
     }
     return table;
   }
@@ -42,10 +46,18 @@ record FailoverReport(Results results) {
         .toList();
   }
 
-  private static List<String> row(FailoverBenchmark benchmark, Series series) {
+  private static String label(FailoverBenchmark benchmark, Series series) {
+    return series.isCurrent() ? benchmark.label() : series.formerLabel();
+  }
+
+  private List<String> row(FailoverBenchmark benchmark, Series series) {
     List<String> row = new ArrayList<>();
-    row.add(benchmark.contender().label);
+    row.add(label(benchmark, series));
     row.add(series.headline(Metric.DOWNTIME_MS));
+    Optional<Series> tolerance = results.of(benchmark.tolerance()).filter(it -> series.isCurrent());
+    for (Metric metric : Metric.TOLERANCES) {
+      row.add(tolerance.map(it -> it.headline(metric)).orElse(NOT_MEASURED));
+    }
     row.add(series.range(Metric.DOWNTIME_MS));
     row.add(String.valueOf(series.runs().size()));
     if (benchmark.contender().product != Product.KEEPALIVED) {
@@ -79,7 +91,6 @@ record FailoverReport(Results results) {
       long known = shares.values().stream().mapToLong(Long::longValue).sum();
       shares.put(NOT_SPLIT, Math.max(0, downtime - known));
     }
-    return new Bar(
-        benchmark.contender().label, downtime, series.headline(Metric.DOWNTIME_MS), shares);
+    return new Bar(label(benchmark, series), downtime, series.headline(Metric.DOWNTIME_MS), shares);
   }
 }

@@ -12,6 +12,9 @@ enum Metric {
   FENCING_MS("fencing"),
   AGENTS_MS("agents"),
   OWN_TIME_MS("own time"),
+  PAUSE_MS("tolerated pause"),
+  BLACKOUT_MS("tolerated blackout"),
+  RESOLUTION_MS("resolution"),
   START_MS("start all resources"),
   CHANGE_MS("change one parameter"),
   DRAIN_MS("drain a node"),
@@ -22,6 +25,9 @@ enum Metric {
   /** The consecutive phases that add up to the downtime of a failover. */
   static final List<Metric> PHASES =
       List.of(DETECTION_MS, ELECTION_MS, DECISION_MS, FENCING_MS, AGENTS_MS);
+
+  /** The longest disturbances that cause no failover. */
+  static final List<Metric> TOLERANCES = List.of(PAUSE_MS, BLACKOUT_MS);
 
   /** The operations that are timed on a cluster with many resources. */
   static final List<Metric> OPERATIONS = List.of(START_MS, CHANGE_MS, DRAIN_MS, POWER_LOSS_MS);

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PerformancePageTest {
   private static final Conditions QUIET = new Conditions("2030-01-02", "abc", "a machine", 0.5, 3);
   private static final Conditions BUSY = new Conditions("2030-01-02", "abc", "a machine", 4, 90);
+  private static final String NO_TOLERANCES = "not measured | not measured";
 
   @TempDir Path checkout;
 
@@ -58,9 +59,28 @@ class PerformancePageTest {
     page.save("failover/move/pacemaker", series(BUSY, Metric.DOWNTIME_MS, 70));
     page.save("failover/move/rulemaker", series(QUIET, Metric.DOWNTIME_MS, 300, 100, 120));
 
-    assertPageContains("| Rulemaker, defaults (1 s) | 120 ms | 100 ms to 300 ms | 3 |");
-    assertPageContains("| Pacemaker, defaults | 70 ms (busy) | 70 ms to 70 ms | 1 |");
+    assertPageContains(
+        "| Rulemaker, defaults (7 s) | 120 ms | " + NO_TOLERANCES + " | 100 ms to 300 ms | 3 |");
+    assertPageContains(
+        "| Pacemaker, defaults (3 s) | 70 ms (busy) | "
+            + NO_TOLERANCES
+            + " | 70 ms to 70 ms | 1 |");
     assertPageContains("| failover | 2030-01-02 | abc | a machine | 2 | 0.5 to 4.0 | 1 |");
+  }
+
+  @Test
+  void showsTolerancesOnlyBesideFailoversOfTheSameBuildAndKindOfCluster() throws IOException {
+    PerformancePage page = emptyPage();
+    Run tolerances = new Run(Map.of(Metric.PAUSE_MS, 800L, Metric.BLACKOUT_MS, 700L));
+    List<Run> earlier = series(QUIET, Metric.DOWNTIME_MS, 900).runs();
+    page.save("tolerance/fenced-leader/rulemaker-tuned", new Series(QUIET, List.of(tolerances)));
+    page.save("failover/follower/rulemaker-tuned", series(QUIET, Metric.DOWNTIME_MS, 1_200));
+    page.save("failover/witness-leader/rulemaker-tuned", series(QUIET, Metric.DOWNTIME_MS, 9_000));
+    page.save("failover/leader/rulemaker-tuned", new Series(QUIET, earlier, "Earlier, 1 s"));
+
+    assertPageContains("| Rulemaker, tuned to 1 s | 1200 ms | 800 ms | 700 ms |");
+    assertPageContains("| Rulemaker, tuned to 1 s | 9000 ms | " + NO_TOLERANCES);
+    assertPageContains("| Earlier, 1 s | 900 ms | " + NO_TOLERANCES);
   }
 
   @Test
@@ -72,7 +92,7 @@ class PerformancePageTest {
             .followedBy(series(nextDay, Metric.DOWNTIME_MS, 120));
     emptyPage().save("failover/move/rulemaker", series);
 
-    assertPageContains("| 120 ms (busy) | 100 ms to 300 ms | 3 |");
+    assertPageContains("| 120 ms (busy) | " + NO_TOLERANCES + " | 100 ms to 300 ms | 3 |");
     assertPageContains("| failover | 2030-01-02, 2030-01-03 | abc | a machine | 1 |");
   }
 
