@@ -1,6 +1,7 @@
 package io.rulemaker.agents.process;
 
 import io.rulemaker.agents.process.ProcessOutcome.Ending;
+import io.rulemaker.controller.port.TaskTimer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -98,6 +99,11 @@ public final class ProcessRunner implements AutoCloseable {
     new Child(process, spec, whenDone).begin();
   }
 
+  private TaskTimer.Timer after(long delayMs, Runnable task) {
+    ScheduledFuture<?> scheduled = worker.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
   /** Shuts down the thread pool. Running child processes are not stopped. */
   @Override
   public void close() {
@@ -114,7 +120,7 @@ public final class ProcessRunner implements AutoCloseable {
     private final long startedNanos = System.nanoTime();
     private final ProcessGroup group;
 
-    private ScheduledFuture<?> timeoutTask;
+    private Deadline deadline;
     private volatile boolean timedOut;
 
     Child(Process process, ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
@@ -126,7 +132,7 @@ public final class ProcessRunner implements AutoCloseable {
 
     void begin() {
       pollOutputAfter(MAX_OUTPUT_POLL_MICROS);
-      timeoutTask = worker.schedule(this::timeOut, spec.timeoutMs(), TimeUnit.MILLISECONDS);
+      deadline = new Deadline(ProcessRunner.this::after, spec.timeoutMs(), this::timeOut);
       process.onExit().thenRunAsync(this::finish, worker);
       writeInput();
     }
@@ -184,7 +190,7 @@ public final class ProcessRunner implements AutoCloseable {
     private void finish() {
       agents.ifPresent(running -> running.remove(process.pid()));
 
-      timeoutTask.cancel(false);
+      deadline.close();
       readOutput();
       if (timedOut) {
         group.kill(); // Helper processes that ignored TERM must not outlive the agent.

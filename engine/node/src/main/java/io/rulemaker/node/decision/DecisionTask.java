@@ -2,12 +2,12 @@ package io.rulemaker.node.decision;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.agents.process.Deadline;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.ElementDecoder;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.node.worker.Deadline;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;

@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.agents.process.Deadline;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.process.ConfinedProcess;
 import io.rulemaker.controller.port.TaskTimer;

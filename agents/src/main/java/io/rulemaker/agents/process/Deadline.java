@@ -1,4 +1,4 @@
-package io.rulemaker.node.worker;
+package io.rulemaker.agents.process;
 
 import io.rulemaker.controller.port.TaskTimer;
 
@@ -21,7 +21,7 @@ public final class Deadline implements AutoCloseable {
   /** Starts the time limit. {@code onExpiry} must not block, and never runs after closing. */
   public Deadline(TaskTimer timers, long limitMs, Runnable onExpiry) {
     this.timers = timers;
-    this.tickMs = limitMs / TICKS;
+    this.tickMs = (limitMs - 1) / TICKS + 1;
     this.onExpiry = onExpiry;
     schedule();
   }
@@ -43,7 +43,7 @@ public final class Deadline implements AutoCloseable {
   }
 
   /** Pauses or resumes the countdown. */
-  synchronized void setSuspended(boolean value) {
+  public synchronized void setSuspended(boolean value) {
     suspended = value;
   }
 
