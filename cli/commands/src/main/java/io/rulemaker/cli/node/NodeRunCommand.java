@@ -38,6 +38,7 @@ public final class NodeRunCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     NodeConfig config = nodeConfig.read();
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
+    ServiceLog.install();
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
     HostedCommands commands = ServiceLoader.load(HostedCommands.class).findFirst().orElseThrow();
     NodeService service = new NodeService(config, nodeConfig.file, commands);
@@ -45,8 +46,10 @@ public final class NodeRunCommand implements Callable<Integer> {
         new Thread(
             () -> {
               service.leave();
+              int exitCode = service.awaitShutdown();
+              ServiceLog.flush();
               // Exit with the service's exit code instead of the signal's.
-              Runtime.getRuntime().halt(service.awaitShutdown());
+              Runtime.getRuntime().halt(exitCode);
             },
             "node-shutdown");
     service.start();

@@ -104,6 +104,7 @@ public final class WitnessCommand {
               description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
           Path data,
       @Mixin EnrollmentOption enrolled) {
+    ServiceLog.install();
     Logger log = LoggerFactory.getLogger(WitnessCommand.class);
     WitnessAddress where = address(listen);
     if (System.getProperty("user.name").equals("root")) {
