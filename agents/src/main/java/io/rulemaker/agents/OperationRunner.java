@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,6 +39,7 @@ public final class OperationRunner {
   private final StartedResources started;
   private final Function<PerformOperation, OperationRequest> call;
   private final TaskTimer timers;
+  private final Executor launcher;
   private final Consumer<OperationFinished> reports;
   private final Map<String, ResourceQueue> queues = new LinkedHashMap<>();
   private final Queue<Runnable> outbox = new ArrayDeque<>();
@@ -50,12 +52,23 @@ public final class OperationRunner {
     this(agents, StartedResourceStore.NONE, PerformOperation::request, timers, reports);
   }
 
+  /** Creates a runner that calls agents on the thread that made them due. */
+  public OperationRunner(
+      AgentRunner agents,
+      StartedResourceStore store,
+      Function<PerformOperation, OperationRequest> call,
+      TaskTimer timers,
+      Consumer<OperationFinished> reports) {
+    this(agents, store, call, timers, Runnable::run, reports);
+  }
+
   /**
    * Creates a runner.
    *
    * @param store persists the start parameters of resources across service restarts
    * @param call transforms the request passed to the agent, for example {@link
    *     ActionIdentityVariables}; reports contain the original request
+   * @param launcher calls the agents, which reads files and so must not block the member thread
    * @param reports receives results; a recurring operation is reported when its result changes
    */
   public OperationRunner(
@@ -63,11 +76,13 @@ public final class OperationRunner {
       StartedResourceStore store,
       Function<PerformOperation, OperationRequest> call,
       TaskTimer timers,
+      Executor launcher,
       Consumer<OperationFinished> reports) {
     this.agents = agents;
     this.started = new StartedResources(store);
     this.call = call;
     this.timers = timers;
+    this.launcher = launcher;
     this.reports = reports;
   }
 
@@ -248,7 +263,7 @@ public final class OperationRunner {
                 });
           }
         };
-    outbox.add(
+    Runnable launch =
         () -> {
           try {
             agents.perform(call.apply(performed), answer);
@@ -262,7 +277,8 @@ public final class OperationRunner {
             String reason = "internal error: " + e.getMessage();
             answer.accept(OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
           }
-        });
+        };
+    outbox.add(() -> launcher.execute(launch));
   }
 
   /** Schedules a task after a delay. The task runs under the lock. */

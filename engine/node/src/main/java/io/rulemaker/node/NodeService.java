@@ -76,12 +76,27 @@ public final class NodeService {
   /** How many heartbeats a leader sends per lease period while it processes a slow input. */
   private static final int STEP_HEARTBEATS_PER_LEASE = 4;
 
+  /** Keeps those heartbeats on time after a long loss detection time is lowered. */
+  private static final long MAX_STEP_LEASE_MS = 1_000;
+
   private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
   private static final long POLL_INTERVAL_MS = 1_000;
 
   private final NodeClocks clocks = new NodeClocks();
   private final String instance = UUID.randomUUID().toString();
+
+  /** Runs short tasks that do not access the data directory. */
   private final NodeTimers timers = new NodeTimers(2);
+
+  /** Drives the member, its heartbeats and the watchdog feed, and must run nothing else. */
+  private final NodeTimers memberTimers = new NodeTimers(1);
+
+  /** Runs the tasks that access the data directory or node.yaml, in order. */
+  private final NodeTimers fileTimers = new NodeTimers(1);
+
+  /** Starts resource agents and alert agents, which reads their files and secrets. */
+  private final NodeTimers launcher = new NodeTimers(1);
+
   private final ServiceManager manager = new ServiceManager(System.getenv());
   private final NodeConfig config;
   private final MembersFile membersFile;
@@ -113,7 +128,6 @@ public final class NodeService {
   private final HttpsSwitch https;
 
   private volatile LossDetection lossDetection;
-  private volatile Members membersToSave;
 
   /**
    * Creates the node from the content and path of node.yaml, without starting it.
@@ -138,7 +152,7 @@ public final class NodeService {
     this.lossDetection = member.lossDetection();
     this.loop =
         new MemberLoop(
-            member, clocks.monotonic(), timers, this::handle, this::setLeader, this::abort);
+            member, clocks.monotonic(), memberTimers, this::handle, this::setLeader, this::abort);
     this.disk = new DiskWriter(store, loop::offer);
     this.decisions = new Decisions(config, loop, timers, current, this::timings);
     HostReport.Source report = new HostReport.Source(file, config, store, loop);
@@ -204,7 +218,15 @@ public final class NodeService {
       loop.offer(new MemberInput.ResourcesInherited(started.load()));
       this.worker =
           new LocalWorker(
-              config, loop, network.link, current, sbd, started, timers, clocks.monotonic());
+              config,
+              loop,
+              network.link,
+              current,
+              sbd,
+              started,
+              timers,
+              launcher,
+              clocks.monotonic());
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
@@ -242,13 +264,6 @@ public final class NodeService {
 
   private Members configuredMembers() {
     return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
-  }
-
-  /** Writes the latest list, because timer tasks can run concurrently and out of order. */
-  private void saveMembers() {
-    synchronized (membersFile) {
-      membersFile.write(membersToSave);
-    }
   }
 
   private Participant participant(MemberDocument document) {
@@ -297,7 +312,7 @@ public final class NodeService {
     LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
     ThreadPriority.raise();
     loop.start();
-    watchdog.start(timers);
+    watchdog.start(memberTimers);
     if (!config.role().isExecutor()) {
       decisions.start();
       timers.every(WITNESS_CHECK_INTERVAL_MS, network::maintainWitnessConnection);
@@ -305,7 +320,7 @@ public final class NodeService {
       UnconfirmedChangeWatcher unconfirmed =
           new UnconfirmedChangeWatcher(
               config.node(), clocks.wall(), current::unconfirmed, store, loop);
-      timers.every(POLL_INTERVAL_MS, unconfirmed::check);
+      fileTimers.every(POLL_INTERVAL_MS, unconfirmed::check);
     }
     useLossDetection(lossDetection);
     disk.start();
@@ -331,16 +346,14 @@ public final class NodeService {
     }
     sendStepHeartbeat();
     if (manager.watchdogMs() > 0) {
-      timers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
+      memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
   }
 
   private void sendStepHeartbeat() {
-    // Cap the interval at the default, so that the timer does not fire too late after a long
-    // loss detection time is lowered.
-    long leaseMs = Math.min(lossDetection.ms(), LossDetection.DEFAULT.ms());
-    timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
+    long leaseMs = Math.min(lossDetection.leaseMs(), MAX_STEP_LEASE_MS);
+    memberTimers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
   }
 
@@ -412,16 +425,15 @@ public final class NodeService {
       disk.store(request);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(update.members());
-      timers.after(0, () -> corosyncFile.write(update.members()));
+      fileTimers.after(0, () -> corosyncFile.write(update.members()));
     } else if (output instanceof MemberOutput.SaveMembers save) {
-      membersToSave = save.members();
-      timers.after(0, this::saveMembers);
+      fileTimers.after(0, () -> membersFile.write(save.members()));
     } else if (output instanceof MemberOutput.SetLossDetection change) {
       useLossDetection(change.timeout());
     } else if (output instanceof MemberOutput.Publish publish) {
       EventLogger.effect(publish.effect());
     } else if (output instanceof MemberOutput.Alert alert) {
-      alerts.dispatch(alert.event());
+      launcher.after(0, () -> alerts.dispatch(alert.event()));
     } else if (output instanceof MemberOutput.Failed failure) {
       LOG.error(
           "Internal error (ID {}) while processing an input of type {}",
@@ -467,7 +479,8 @@ public final class NodeService {
         new ArrayList<>(List.of(network.link, network.witness, network.keyTimers));
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
-    components.addAll(List.of(loop, disk, timers, worker, sbd, storageProbe, alerts));
+    components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, launcher));
+    components.addAll(List.of(worker, sbd, storageProbe, alerts));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
     }

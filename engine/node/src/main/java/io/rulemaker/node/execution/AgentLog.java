@@ -20,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ public final class AgentLog implements AgentRunner {
   private final AgentRunner agents;
   private final Path directory;
   private final Clock clock;
+  private final Executor writer;
 
   /** The last exit code of each recurring operation, by resource and operation key. */
   private final Map<String, Map<String, Integer>> lastExitCodes = new ConcurrentHashMap<>();
@@ -63,8 +66,13 @@ public final class AgentLog implements AgentRunner {
     }
   }
 
-  /** Wraps a runner. Only root can read the log directory, because agents may print passwords. */
-  AgentLog(AgentRunner agents, Path directory, Clock clock) {
+  /**
+   * Wraps a runner. Only root can read the log directory, because agents may print passwords.
+   *
+   * @param writer writes the files, one at a time; may reject a task if it is behind
+   */
+  AgentLog(AgentRunner agents, Path directory, Clock clock, Executor writer) {
+    this.writer = writer;
     this.agents = agents;
     this.directory = directory;
     this.clock = clock;
@@ -106,7 +114,7 @@ public final class AgentLog implements AgentRunner {
         : before != result.exitCode();
   }
 
-  private synchronized void write(OperationRequest request, OperationResult result) {
+  private void write(OperationRequest request, OperationResult result) {
     String operation = request.resource() + " " + request.task();
     StringBuilder text = new StringBuilder();
     text.append(TIME.format(LocalDateTime.now(clock)))
@@ -121,6 +129,14 @@ public final class AgentLog implements AgentRunner {
     }
     Path file = file(directory, request.resource());
     try {
+      writer.execute(() -> append(file, operation, text));
+    } catch (RejectedExecutionException e) {
+      warnUnwritten(operation, file, "the write queue is full");
+    }
+  }
+
+  private void append(Path file, String operation, CharSequence text) {
+    try {
       Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
       if (Files.notExists(file)) {
         makeRoom();
@@ -129,12 +145,16 @@ public final class AgentLog implements AgentRunner {
       }
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      LOG.warn(
-          "Cannot write the output of '{}' to '{}'; it is only in the service log: {}",
-          operation,
-          file,
-          e.toString());
+      warnUnwritten(operation, file, e.toString());
     }
+  }
+
+  private static void warnUnwritten(String operation, Path file, String reason) {
+    LOG.warn(
+        "Cannot write the output of '{}' to '{}'; it is only in the service log: {}",
+        operation,
+        file,
+        reason);
   }
 
   public static List<String> resources(Path directory) {

@@ -8,6 +8,7 @@ import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.RunningAgents;
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.AgentRunner;
@@ -34,8 +35,12 @@ import io.rulemaker.node.tools.AgentTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +54,18 @@ public final class LocalWorker implements AutoCloseable {
   private static final long KILL_GRACE_MS = 5_000;
 
   private static final int THREADS = 2;
+
+  private static final int MAX_QUEUED_OUTPUTS = 200;
+
+  /** Writes the agents' output files, so that a blocked disk does not delay their results. */
+  private final ExecutorService logWriter =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_QUEUED_OUTPUTS),
+          task -> new DaemonThread(task, "agent-log"));
 
   private final MemberLoop loop;
   private final ClusterLink link;
@@ -64,6 +81,7 @@ public final class LocalWorker implements AutoCloseable {
       SbdGuard sbd,
       StartedResourceStore started,
       TaskTimer timers,
+      TaskTimer launcher,
       Clock clock)
       throws IOException {
     this.loop = loop;
@@ -81,7 +99,7 @@ public final class LocalWorker implements AutoCloseable {
         AgentSettings.standard().withEnvironment(AgentTools.environment(tools));
     AgentRunner agents = new AgentDispatcher(settings, processes, timers);
     AgentRunner logged =
-        new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone());
+        new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone(), logWriter);
     AgentRunner guarded = sbd.guardedRunner(logged);
     AgentRunner all =
         (request, whenDone) -> {
@@ -89,7 +107,13 @@ public final class LocalWorker implements AutoCloseable {
           one.perform(request, whenDone);
         };
     this.runner =
-        new OperationRunner(all, started, ActionIdentityVariables::marked, timers, this::report);
+        new OperationRunner(
+            all,
+            started,
+            ActionIdentityVariables::marked,
+            timers,
+            call -> launcher.after(0, call),
+            this::report);
     DeviceFencer deviceFencer =
         new DeviceFencer(
             current::fencing,
@@ -194,5 +218,6 @@ public final class LocalWorker implements AutoCloseable {
   @Override
   public void close() {
     processes.close();
+    logWriter.shutdown();
   }
 }

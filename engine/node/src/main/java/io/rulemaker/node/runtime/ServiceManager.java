@@ -26,6 +26,10 @@ public final class ServiceManager {
 
   private final String socket;
   private final long watchdogMs;
+
+  /** Sends the notifications in order. Sending blocks while systemd does not read its socket. */
+  private final NodeTimers sender = new NodeTimers(1);
+
   private boolean failureLogged;
 
   interface LibC extends Library {
@@ -73,9 +77,12 @@ public final class ServiceManager {
   }
 
   private void sendNotification(String state) {
-    if (socket.isEmpty()) {
-      return;
+    if (!socket.isEmpty()) {
+      sender.after(0, () -> send(state));
     }
+  }
+
+  private void send(String state) {
     try {
       LibC c = Native.load("c", LibC.class);
       int descriptor = c.socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);

@@ -27,7 +27,8 @@ class AgentLogTest {
 
   private AgentLog log() {
     Clock clock = Clock.fixed(Instant.parse("2026-12-18T03:00:00Z"), ZoneOffset.UTC);
-    return new AgentLog((request, whenDone) -> whenDone.accept(next), agents(), clock);
+    return new AgentLog(
+        (request, whenDone) -> whenDone.accept(next), agents(), clock, Runnable::run);
   }
 
   private Path agents() {

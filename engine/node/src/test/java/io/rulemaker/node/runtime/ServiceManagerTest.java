@@ -54,6 +54,27 @@ class ServiceManagerTest {
     c.close(descriptor);
   }
 
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void neitherBlocksNorLosesNotificationsWhileSystemdDoesNotRead() {
+    String socket = directory + "/notify";
+    Receiver c = Native.load("c", Receiver.class);
+    int descriptor = c.socket(1, 2, 0);
+    byte[] address = ServiceManager.address(socket);
+    assertEquals(0, c.bind(descriptor, address, address.length));
+    ServiceManager manager = new ServiceManager(Map.of("NOTIFY_SOCKET", socket));
+    int count = 1_000; // The kernel queues 512 datagrams or fewer by default.
+
+    for (int i = 0; i < count; i++) {
+      manager.status("step " + i);
+    }
+
+    for (int i = 0; i < count; i++) {
+      assertEquals("STATUS=step " + i, receive(c, descriptor));
+    }
+    c.close(descriptor);
+  }
+
   private static String receive(Receiver c, int descriptor) {
     byte[] bytes = new byte[100];
     int count = c.recv(descriptor, bytes, new NativeLong(bytes.length), 0).intValue();
