@@ -47,6 +47,11 @@ public record SystemdSettings(String systemctl, Path runtimeUnits, boolean useSc
     return new SystemdSettings("systemctl", RUNTIME_UNITS, isSystemService);
   }
 
+  /** Returns the command that runs its arguments in a new scope; empty if scopes are not used. */
+  public List<String> scopeCommand() {
+    return useScopes ? SCOPE : List.of();
+  }
+
   /** Returns the command that runs an operation of a resource's agent. */
   List<String> command(String resource, Task task, Path script, String action) {
     List<String> command = new ArrayList<>();

@@ -33,8 +33,8 @@ public final class ProcessRunner implements AutoCloseable {
   private static final long MAX_OUTPUT_POLL_MICROS = 20_000;
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
-  /** The command prefix that gives a child its own session and normal scheduling priority. */
-  private static final List<String> PREFIX = List.of("chrt", "-o", "0", "setsid", "--");
+  private static final List<String> NORMAL_PRIORITY = List.of("chrt", "-o", "0");
+  private static final List<String> OWN_SESSION = List.of("setsid", "--");
 
   /** The message that {@code setsid} prints if it cannot start the program. */
   private static final String EXEC_FAILURE_MESSAGE = "setsid: failed to execute ";
@@ -83,7 +83,9 @@ public final class ProcessRunner implements AutoCloseable {
       worker.schedule(() -> start(spec, whenDone), POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
       return;
     }
-    List<String> command = new ArrayList<>(PREFIX);
+    List<String> command = new ArrayList<>(NORMAL_PRIORITY);
+    command.addAll(AgentIsolation.prefix());
+    command.addAll(OWN_SESSION);
     command.addAll(spec.command());
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().clear();

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.agents.SystemdSettings;
+import io.rulemaker.agents.process.AgentIsolation;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
@@ -39,6 +41,7 @@ public final class NodeRunCommand implements Callable<Integer> {
     NodeConfig config = nodeConfig.read();
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     ServiceLog.install();
+    AgentIsolation.install(SystemdSettings.standard().scopeCommand());
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
     HostedCommands commands = ServiceLoader.load(HostedCommands.class).findFirst().orElseThrow();
     NodeService service = new NodeService(config, nodeConfig.file, commands);

@@ -34,14 +34,16 @@ class SystemdLabTest {
         start) setsid sleep infinity > /dev/null 2>&1 & echo $! > /run/web.pid ;;
         stop) [ -e /run/web.pid ] || exit 0
               sleep 5; kill "$(cat /run/web.pid)" && echo web >> /shared/stopped; rm /run/web.pid ;;
-        status) [ -e /run/web.pid ] || exit 3 ;;
+        status) [ -e /run/web.pid ] || exit 3
+                [ -e /run/helper.pid ] && exit 0
+                setsid sleep infinity > /dev/null 2>&1 & echo $! > /run/helper.pid ;;
       esac
       """;
 
   private static final String CONFIGURATION =
       """
       primitive db systemd:db op monitor interval=1s
-      primitive web lsb:web
+      primitive web lsb:web op monitor interval=1s
       group site db web
       property stonith-enabled=false
       """;
@@ -51,8 +53,7 @@ class SystemdLabTest {
     try (LiveCluster cluster = LiveCluster.bare("systemd", LabPlan.numbered(1), "systemctl")) {
       Lab lab = cluster.lab();
       start(cluster);
-      String group = lab.script(HOST, "grep ^0:: /proc/$(cat /run/web.pid)/cgroup").strip();
-      assertTrue(group.endsWith(".scope"), group);
+      assertDaemonsInheritNoMemoryProtection(cluster);
 
       lab.run(HOST, "systemctl", "kill", "--signal=KILL", "db");
       cluster.await(
@@ -73,6 +74,23 @@ class SystemdLabTest {
     }
   }
 
+  /** Checks a daemon that the start operation left, and one that a monitor left. */
+  private static void assertDaemonsInheritNoMemoryProtection(LiveCluster cluster)
+      throws LabException {
+    Lab lab = cluster.lab();
+    cluster.await(
+        "the monitor starts a daemon",
+        () -> lab.attempt(HOST, "test", "-s", "/run/helper.pid").succeeded());
+    String show = "cd /proc/$(%s); echo $(cat oom_score_adj) $(grep ^0:: cgroup)";
+    String service =
+        lab.script(HOST, show.formatted("systemctl show -P MainPID rulemaker")).strip();
+    assertTrue(service.matches("500 0::/[^/]+/rulemaker.service"), service);
+    for (String file : List.of("/run/web.pid", "/run/helper.pid")) {
+      String daemon = lab.script(HOST, show.formatted("cat " + file)).strip();
+      assertTrue(daemon.matches("0 0::/[^/]+/system.slice/[^/]+\\.scope"), file + ": " + daemon);
+    }
+  }
+
   private static void start(LiveCluster cluster) throws LabException, IOException {
     Lab lab = cluster.lab();
     lab.useSystemd(HOST);
@@ -80,6 +98,8 @@ class SystemdLabTest {
     String unit =
         Files.readString(UNIT)
             .replace("/usr/bin/rulemaker", "/usr/local/bin/rulemaker")
+            // A negative value needs CAP_SYS_RESOURCE, which a container may lack.
+            .replace("OOMScoreAdjust=-1000", "OOMScoreAdjust=500")
             .replaceFirst("TimeoutStopSec=.*", "TimeoutStopSec=3s");
     lab.write(HOST, "/etc/systemd/system/rulemaker.service", "644", unit);
     lab.write(HOST, "/etc/systemd/system/db.service", "644", DATABASE_UNIT);
