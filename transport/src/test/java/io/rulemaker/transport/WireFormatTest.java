@@ -20,11 +20,13 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.SurvivalVerdict;
@@ -285,7 +287,8 @@ class WireFormatTest {
             List.of(new PeerLink("web2", 1, "10.0.0.2:7800", false, 12)),
             List.of(new PolicySource("site.drl", "package site;")),
             FINDINGS,
-            new Voting(List.of("web3"), Voting.WitnessVerdict.OUTDATED)),
+            new Voting(List.of("web3"), Voting.WitnessVerdict.OUTDATED),
+            List.of(new NearMissSummary(new NearMiss("web2", 4_200, 4_100), 12, 2, 1))),
         new MemberMessage.Replicate(129, 4, 129, cib),
         new MemberMessage.CheckPolicies(129, 5, configuration),
         SEGMENT_OF.apply(cib),

@@ -24,6 +24,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.status.StatusDocument;
@@ -49,6 +50,7 @@ public final class FakeCluster implements LiveConnection {
   public final List<Command> receivedCommands = new ArrayList<>();
   public final List<Reply.Fencing> fencings = new ArrayList<>();
   public final List<PeerLink> links = new ArrayList<>();
+  public final List<NearMissSummary> nearMisses = new ArrayList<>();
   public Voting voting = Voting.NONE;
 
   /** The configuration versions, newest first. */
@@ -258,7 +260,8 @@ public final class FakeCluster implements LiveConnection {
           links,
           policies,
           findings,
-          voting);
+          voting,
+          nearMisses);
     }
     if (command instanceof Command.GetIncidents cmd) {
       receivedCommands.remove(command);

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -75,6 +76,7 @@ public sealed interface Reply extends Message {
    * @param policies the custom policies that are active on this member
    * @param findings the results of background analysis
    * @param voting the members that are recovering, and how the witness would vote
+   * @param nearMisses the nodes that this member nearly lost, the most recent first
    */
   record State(
       String node,
@@ -89,7 +91,8 @@ public sealed interface Reply extends Message {
       List<PeerLink> links,
       List<PolicySource> policies,
       Findings findings,
-      Voting voting)
+      Voting voting,
+      List<NearMissSummary> nearMisses)
       implements Reply {
     public State {
       members = Require.all(members, "members");
@@ -99,6 +102,27 @@ public sealed interface Reply extends Message {
       policies = Require.copyOrEmpty(policies, "policies");
       findings = findings == null ? Findings.NONE : findings;
       voting = voting == null ? Voting.NONE : voting;
+      nearMisses = Require.copyOrEmpty(nearMisses, "nearMisses");
+    }
+
+    /** Creates a state without near misses. */
+    public State(
+        String node,
+        String leader,
+        long term,
+        boolean quorate,
+        List<String> members,
+        boolean settled,
+        Element cib,
+        List<String> notes,
+        List<Fencing> fencings,
+        List<PeerLink> links,
+        List<PolicySource> policies,
+        Findings findings,
+        Voting voting) {
+      this(
+          node, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
+          findings, voting, List.of());
     }
 
     /** Creates a state without links, policies, findings or voting details. */
@@ -131,14 +155,38 @@ public sealed interface Reply extends Message {
     /** Returns a copy in which the reporting member is the given node. */
     public State on(String other) {
       return new State(
-          other, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
-          findings, voting);
+          other,
+          leader,
+          term,
+          quorate,
+          members,
+          settled,
+          cib,
+          notes,
+          fencings,
+          links,
+          policies,
+          findings,
+          voting,
+          nearMisses);
     }
 
     public State with(Element other, List<String> others) {
       return new State(
-          node, leader, term, quorate, members, settled, other, others, fencings, links, policies,
-          findings, voting);
+          node,
+          leader,
+          term,
+          quorate,
+          members,
+          settled,
+          other,
+          others,
+          fencings,
+          links,
+          policies,
+          findings,
+          voting,
+          nearMisses);
     }
 
     /** Returns a copy without fence device output and without findings. */
@@ -157,14 +205,33 @@ public sealed interface Reply extends Message {
           links,
           policies,
           new Findings(null, /* withheld= */ true),
-          voting);
+          voting,
+          nearMisses);
+    }
+
+    public State withNearMisses(List<NearMissSummary> seen) {
+      return new State(
+          node, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
+          findings, voting, seen);
     }
 
     /** Returns a copy with the given links and custom policies. */
     public State with(List<PeerLink> known, List<PolicySource> active) {
       return new State(
-          node, leader, term, quorate, members, settled, cib, notes, fencings, known, active,
-          findings, voting);
+          node,
+          leader,
+          term,
+          quorate,
+          members,
+          settled,
+          cib,
+          notes,
+          fencings,
+          known,
+          active,
+          findings,
+          voting,
+          nearMisses);
     }
   }
 

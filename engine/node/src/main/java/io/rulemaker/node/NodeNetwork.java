@@ -4,6 +4,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
@@ -14,6 +15,7 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReport;
 import io.rulemaker.node.diagnostics.HostReports;
+import io.rulemaker.node.diagnostics.NearMissRecorder;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -39,6 +41,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   final ClusterLink link;
   final WitnessLink witness;
   final HostReports reports;
+  final NearMissRecorder nearMisses;
 
   /** Accesses the key files, so that a slow disk cannot delay the election and watchdog timers. */
   final NodeTimers keyTimers = new NodeTimers(1);
@@ -66,6 +69,7 @@ final class NodeNetwork implements ClusterLink.Listener {
       Consumer<ClusterView> viewListener,
       Runnable removalListener) {
     this.loop = loop;
+    this.nearMisses = new NearMissRecorder(config.node(), System::currentTimeMillis);
     this.current = current;
     this.viewListener = viewListener;
     this.removalListener = removalListener;
@@ -119,6 +123,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   }
 
   void setLossDetection(LossDetection timeout) {
+    nearMisses.setLossDetection(timeout);
     link.setLossDetection((int) timeout.ms());
     witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
   }
@@ -154,6 +159,11 @@ final class NodeNetwork implements ClusterLink.Listener {
   public void linked(List<PeerLink> links) {
     EventLogger.linksChanged(hostLinks, links);
     hostLinks = links;
+  }
+
+  @Override
+  public void nearlyLost(NearMiss miss) {
+    nearMisses.record(miss);
   }
 
   @Override

@@ -201,6 +201,7 @@ public final class NodeService {
             network.reports,
             configuredMembers(),
             network::links,
+            network.nearMisses::summaries,
             decisions.requests(),
             decisions::userPolicies);
     AccessGate gate = new AccessGate(requests, clocks.wall());
@@ -344,16 +345,19 @@ public final class NodeService {
       stop(ExitCodes.UNAVAILABLE);
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
-    sendStepHeartbeat();
+    superviseMemberThread();
     if (manager.watchdogMs() > 0) {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
   }
 
-  private void sendStepHeartbeat() {
+  /** Sends heartbeats during a slow step, and reports a stall of the member thread. */
+  private void superviseMemberThread() {
     long leaseMs = Math.min(lossDetection.leaseMs(), MAX_STEP_LEASE_MS);
-    memberTimers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
+    long intervalMs = leaseMs / STEP_HEARTBEATS_PER_LEASE;
+    memberTimers.after(intervalMs, this::superviseMemberThread);
+    network.nearMisses.probe(loop::later, intervalMs);
     loop.heartbeatDuringStep();
   }
 

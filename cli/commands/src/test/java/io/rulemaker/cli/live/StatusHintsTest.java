@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
 import io.rulemaker.scheduler.fence.FencingDigest;
@@ -96,6 +98,27 @@ class StatusHintsTest extends LiveConnectionTest {
     enableWatchdogFencing();
     cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.NOT_A_VOTER);
     assertFalse(ok("status").contains("Healthy"), output);
+  }
+
+  @Test
+  void showsRecentNearMissesAndStaysHealthy() {
+    newCluster();
+    enableWatchdogFencing();
+    long nowMs = System.currentTimeMillis();
+    cluster.nearMisses.add(new NearMissSummary(new NearMiss("n2", 4_200, 4_100), nowMs, 1, 1));
+    cluster.nearMisses.add(new NearMissSummary(new NearMiss("n3", 5_000, 0), nowMs, 1, 0));
+    cluster.nearMisses.add(
+        new NearMissSummary(new NearMiss("old", 5_000, 0), nowMs - 3_600_000, 1, 0));
+
+    assertTrue(ok("status").contains("Healthy: no pending actions"), output);
+    assertTrue(
+        output.contains("Near miss: n2 was silent for 4200 ms (this host stalled for 4100 ms) at "),
+        output);
+    assertTrue(output.contains("n3 was silent for 5000 ms (this host did not stall)"), output);
+    assertFalse(output.contains("old was silent"), output);
+    String json = ok("status", "--output-as=json").replaceAll("\\s", "");
+    assertTrue(json.contains("\"silentMs\":4200,\"localStallMs\":4100"), json);
+    assertFalse(json.contains("\"old\""), json);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
@@ -68,6 +69,15 @@ public final class StatusDocuments {
     state.notes().forEach(json.putArray("notes")::add);
     json.set("voting", MAPPER.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
+    ArrayNode nearMisses = json.putArray("nearMisses");
+    for (NearMissSummary each : NearMissNotices.recent(state)) {
+      nearMisses
+          .addObject()
+          .put("node", each.last().node())
+          .put("atMs", each.atMs())
+          .put("silentMs", each.last().silentMs())
+          .put("localStallMs", each.last().localStallMs());
+    }
     ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
       json.putObject("survival")

@@ -283,6 +283,7 @@ public record StatusText(
     if (!down.isEmpty()) {
       out.item("Links DOWN from " + state.node(), String.join(", ", down));
     }
+    NearMissNotices.lines(state).forEach(line -> out.item("Near miss", line));
   }
 
   /** Returns the line that monitoring systems expect from {@code crm_mon --simple-status}. */

@@ -1,6 +1,8 @@
 package io.rulemaker.node.https;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -20,6 +22,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
@@ -86,12 +89,15 @@ public final class Metrics {
     failures();
     fencings();
     links();
+    lastNearMisses();
     gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
         .value(certificateExpiresAtMs / 1000.0);
   }
 
   MetricSnapshots snapshots() {
-    return MetricSnapshots.of(gauges.stream().map(Gauge::snapshot).toArray(GaugeSnapshot[]::new));
+    MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(nearMissCounter());
+    gauges.forEach(gauge -> all.metricSnapshot(gauge.snapshot()));
+    return all.build();
   }
 
   /** Returns the metrics in the Prometheus text format. */
@@ -302,6 +308,33 @@ public final class Metrics {
             "Last time that a fence device responded for a node or fenced it; 0 if never.");
     FenceVerificationHistory.of(state, cluster)
         .forEach((node, seconds) -> verified.value(seconds, "node", node));
+  }
+
+  private CounterSnapshot nearMissCounter() {
+    CounterSnapshot.Builder counter =
+        CounterSnapshot.builder()
+            .name("rulemaker_near_misses")
+            .help(
+                "Silences of more than half the loss detection time, by whether this host stalled.");
+    for (NearMissSummary each : state.nearMisses()) {
+      for (boolean local : List.of(false, true)) {
+        counter.dataPoint(
+            CounterDataPointSnapshot.builder()
+                .labels(Labels.of("node", each.last().node(), "local_stall", "" + local))
+                .value((double) (local ? each.localStalls() : each.count() - each.localStalls()))
+                .build());
+      }
+    }
+    return counter.build();
+  }
+
+  private void lastNearMisses() {
+    Gauge duration = gauge("near_miss_duration_seconds", "Duration of a node's last near miss.");
+    Gauge time = gauge("near_miss_timestamp_seconds", "Time of a node's last near miss.");
+    for (NearMissSummary each : state.nearMisses()) {
+      duration.value(each.last().silentMs() / 1000.0, "node", each.last().node());
+      time.value(each.atMs() / 1000.0, "node", each.last().node());
+    }
   }
 
   private void links() {

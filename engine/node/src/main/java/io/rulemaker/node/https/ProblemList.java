@@ -6,6 +6,7 @@ import static io.rulemaker.node.https.ProblemList.Severity.OK;
 import static io.rulemaker.node.https.ProblemList.Severity.WARNING;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.rulemaker.admin.status.NearMissNotices;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.admin.status.VotingText;
@@ -63,7 +64,7 @@ final class ProblemList {
     this.unknown = view.uncertainty();
   }
 
-  /** Returns all problems, or a single {@code OK} entry if there are none. */
+  /** Returns all problems, or an {@code OK} entry if there are none, and then any notices. */
   static List<Problem> of(StatusView view) {
     return new ProblemList(view).collect();
   }
@@ -86,6 +87,8 @@ final class ProblemList {
     addIf(!state.settled() && state.leader() != null, INFO, "busy", "A transition is in progress");
     addIf(problems.isEmpty(), OK, "ok", "Healthy: no pending actions");
     problems.sort(Comparator.comparing(Problem::severity));
+    // This notice comes last, because the first entry decides whether the cluster is healthy.
+    addFor(NearMissNotices.lines(state), INFO, "near-miss", "Near miss");
     return problems;
   }
 

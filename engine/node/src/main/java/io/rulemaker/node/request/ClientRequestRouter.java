@@ -5,6 +5,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.store.FileConfigurationStore;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
  *
  * @param configuredMembers the list in node.yaml, which applies until the CIB has its own
  * @param links supplies this node's connections, which the member does not track
+ * @param nearMisses supplies the nodes that this node nearly lost
  * @param analyses tests configuration changes
  * @param policies supplies the active custom policies
  */
@@ -36,6 +38,7 @@ public record ClientRequestRouter(
     HostReports reports,
     Members configuredMembers,
     Supplier<List<PeerLink>> links,
+    Supplier<List<NearMissSummary>> nearMisses,
     Worker analyses,
     Supplier<List<PolicySource>> policies)
     implements MemberAccess {
@@ -75,7 +78,7 @@ public record ClientRequestRouter(
     if (state.cib() != null && Members.of(state.cib()).isEmpty()) {
       configuredMembers.writeTo(state.cib()); // each reply has its own copy of the CIB
     }
-    return state.with(links.get(), policies.get());
+    return state.with(links.get(), policies.get()).withNearMisses(nearMisses.get());
   }
 
   private Reply history(Command.GetVersions request) {

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.NearMiss;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -16,6 +18,7 @@ import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -153,6 +156,23 @@ class HttpsPagesTest extends HttpsTest {
             .distinct()
             .count(),
         "a series is reported twice");
+  }
+
+  @Test
+  void metricsCountNearMissesAfterTheirNoticeHasExpired() throws Exception {
+    cluster.nearMisses.add(new NearMissSummary(new NearMiss("n2", 4_200, 0), 5_000, 3, 1));
+    StatusView view = StatusView.of((Reply.State) cluster.ask(new Command.Query()));
+
+    assertEquals(
+        List.of(
+            "rulemaker_near_miss_duration_seconds{node=\"n2\"} 4.2",
+            "rulemaker_near_miss_timestamp_seconds{node=\"n2\"} 5.0",
+            "rulemaker_near_misses_total{local_stall=\"false\",node=\"n2\"} 2.0",
+            "rulemaker_near_misses_total{local_stall=\"true\",node=\"n2\"} 1.0"),
+        new String(new Metrics(view, 0).text(), StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> line.startsWith("rulemaker_near_miss"))
+            .toList());
   }
 
   @Test

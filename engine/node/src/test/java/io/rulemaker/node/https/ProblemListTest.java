@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.NearMissSummary;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -44,10 +46,24 @@ class ProblemListTest {
     assertEquals(List.of("witness-no-vote"), witnessProblems(WitnessVerdict.NOT_A_VOTER));
   }
 
+  @Test
+  void nearMissIsOnlyAppendedToOtherEntries() {
+    List<ProblemList.Problem> before = problems();
+    NearMiss miss = new NearMiss("n2", 4_200, 0);
+    cluster.nearMisses.add(new NearMissSummary(miss, System.currentTimeMillis(), 1, 0));
+
+    List<ProblemList.Problem> after = problems();
+    assertEquals(before, after.subList(0, after.size() - 1));
+    assertEquals("near-miss", after.get(before.size()).kind());
+  }
+
+  private List<ProblemList.Problem> problems() {
+    return ProblemList.of(StatusView.of((Reply.State) cluster.ask(new Command.Query())));
+  }
+
   private List<String> witnessProblems(WitnessVerdict verdict) {
     cluster.voting = new Voting(List.of(), verdict);
-    Reply.State state = (Reply.State) cluster.ask(new Command.Query());
-    return ProblemList.of(StatusView.of(state)).stream()
+    return problems().stream()
         .map(ProblemList.Problem::kind)
         .filter(kind -> kind.startsWith("witness"))
         .toList();
