@@ -45,7 +45,7 @@ public final class AdoptionPlan {
       namesById.put(node.id(), node.get("uname"));
     }
     former = PreviousClusterSettings.read(membership, namesById, findings);
-    lossDetection = supported(former.lossDetectionMs());
+    lossDetection = tolerating(former.toleratedMs());
     if (former.watchdog() != null) {
       watchdog.put("watchdog", former.watchdog());
     }
@@ -63,14 +63,14 @@ public final class AdoptionPlan {
     }
   }
 
-  private LossDetection supported(long ms) {
-    long nearestMs = Math.max(LossDetection.MIN_MS, Math.min(LossDetection.MAX_MS, ms));
-    if (nearestMs != ms) {
+  private LossDetection tolerating(long toleratedMs) {
+    LossDetection timeout = LossDetection.tolerating(toleratedMs);
+    if (timeout.toleratedMs() < toleratedMs) {
       findings.block(
-          "the loss detection time of %dms is out of range: specify %dms to %dms"
-              .formatted(ms, LossDetection.MIN_MS, LossDetection.MAX_MS));
+          "the tolerated silence of %dms is out of range: lower the timeouts to at most %dms in total"
+              .formatted(toleratedMs, timeout.toleratedMs()));
     }
-    return new LossDetection(nearestMs);
+    return timeout;
   }
 
   private void adoptSbd(Element cib, Path file) {

@@ -48,7 +48,7 @@ final class CorosyncReader {
         new PreviousClusterSettings(
             totem.text("cluster_name").orElse("cluster"),
             members,
-            tokenMs(totem, nodes.size()),
+            toleratedMs(totem, nodes.size()),
             nodes.isEmpty() ? Map.of() : new VoteQuorum(quorum, nodes, findings).options(),
             null);
     reportRemainingOptions(root, findings);
@@ -78,12 +78,15 @@ final class CorosyncReader {
   }
 
   /**
-   * Returns the effective token timeout: {@code token}, plus {@code token_coefficient} for each
-   * node beyond two.
+   * Returns how long Corosync waits before it excludes a node: the token timeout, which grows with
+   * each node beyond two, and then the consensus timeout.
    */
-  private static long tokenMs(Section totem, int nodes) {
-    return totem.number("token", DEFAULT_TOKEN_MS)
-        + Math.max(0, nodes - 2) * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);
+  private static long toleratedMs(Section totem, int nodes) {
+    long tokenMs =
+        totem.number("token", DEFAULT_TOKEN_MS)
+            + Math.max(0, nodes - 2)
+                * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);
+    return tokenMs + totem.number("consensus", tokenMs * 6 / 5);
   }
 
   private static void reportRemainingOptions(Section root, Findings findings) {

@@ -14,14 +14,14 @@ import java.util.Map;
  *
  * @param name the cluster name
  * @param members the addresses of each member, one per network, by member name
- * @param lossDetectionMs how long a node may be unresponsive before it is considered failed
+ * @param toleratedMs how long a node may be unresponsive before it is excluded
  * @param quorum the {@code quorum} section of {@code node.yaml}, with values in YAML syntax
  * @param watchdog the watchdog device that the membership service feeds; null for none
  */
 public record PreviousClusterSettings(
     String name,
     Map<String, List<String>> members,
-    long lossDetectionMs,
+    long toleratedMs,
     Map<String, String> quorum,
     String watchdog) {
 

@@ -118,13 +118,18 @@ class AdoptCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, token: 30000, 30000",
-    "2, '', 3000",
-    "4, '', 4300",
-    "3, token: 5000;token_coefficient: 0, 5000",
-    "4, token: 5000;token_coefficient: 1000, 7000"
+    "2, token: 30000, 67000",
+    "2, '', 7600",
+    "3, '', 9030",
+    "4, '', 10460",
+    "3, token: 5000;token_coefficient: 0, 12000",
+    "4, token: 5000;token_coefficient: 1000, 16400",
+    "2, token: 5000;consensus: 9000, 15000",
+    "2, token: 1000, 3200",
+    "2, token: 500, 1572",
+    "2, token: 50, 300"
   })
-  void importsEffectiveTokenTimeout(int nodes, String totem, long ms) throws Exception {
+  void toleratesTokenAndConsensusTimeouts(int nodes, String totem, long ms) throws Exception {
     corosync(nodes, totem, "");
     adopted();
     assertEquals(ms, storedLossDetectionMs());
@@ -180,7 +185,7 @@ class AdoptCommandTest {
     assertEquals("shop", config.cluster());
     assertEquals(List.of("10.0.0.1:7800", "10.1.0.1:7800"), config.members().get("web"));
     assertEquals(Map.of("web", 1, "db", 2), config.quorum().votes());
-    assertPrinted("totem.consensus, totem.key, totem.interface.linknumber");
+    assertPrinted("totem.key, totem.interface.linknumber");
     assertFalse(output.toString().contains("s3cret"));
   }
 
@@ -191,7 +196,7 @@ class AdoptCommandTest {
     NodeConfig config = adopted();
     assertTrue(config.quorum().twoNode());
     assertEquals(Path.of("/dev/w"), config.watchdog());
-    assertEquals(20_000, storedLossDetectionMs());
+    assertEquals(21_000, storedLossDetectionMs());
     assertPrinted("ping 10.0.0.254");
     assertPrinted("keepalive");
   }

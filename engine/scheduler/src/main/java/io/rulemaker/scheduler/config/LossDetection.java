@@ -58,6 +58,15 @@ public record LossDetection(long ms) {
     return isValid(ms) ? Optional.of(new LossDetection(ms)) : Optional.empty();
   }
 
+  /** Returns the shortest timeout that tolerates a disturbance, or the longest if none does. */
+  public static LossDetection tolerating(long disturbanceMs) {
+    long ms = Math.max(MIN_MS, Math.min(MAX_MS, disturbanceMs));
+    while (ms < MAX_MS && new LossDetection(ms).toleratedMs() < disturbanceMs) {
+      ms++;
+    }
+    return new LossDetection(ms);
+  }
+
   public static boolean isValid(long ms) {
     return ms >= MIN_MS && ms <= MAX_MS;
   }
