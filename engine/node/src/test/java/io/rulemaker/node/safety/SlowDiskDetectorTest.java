@@ -10,7 +10,7 @@ class SlowDiskDetectorTest {
   private final SlowDiskDetector detector = new SlowDiskDetector();
 
   private String write(long durationMs) {
-    return detector.record(durationMs, LossDetection.DEFAULT);
+    return detector.record(durationMs, new LossDetection(1_000));
   }
 
   @Test
