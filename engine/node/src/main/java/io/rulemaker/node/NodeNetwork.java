@@ -32,12 +32,6 @@ import java.util.function.Supplier;
 
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
-  /**
-   * How long the witness may be silent before its connection is reopened, as a multiple of the loss
-   * detection time.
-   */
-  private static final int WITNESS_RECONNECT_TIMEOUTS = 2;
-
   final ClusterLink link;
   final WitnessLink witness;
   final HostReports reports;
@@ -80,8 +74,9 @@ final class NodeNetwork implements ClusterLink.Listener {
         new WitnessLink(
             config.key(),
             config.node(),
-            WITNESS_RECONNECT_TIMEOUTS * config.lossDetectionMs(),
-            response -> loop.offer(new MemberInput.WitnessResponded(response)));
+            new LossDetection(config.lossDetectionMs()),
+            response -> loop.offer(new MemberInput.WitnessResponded(response)),
+            this::nearlyLost);
     this.reports =
         new HostReports(config, sender -> members.contains(sender), report, watchdog, timers, link);
   }
@@ -125,7 +120,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   void setLossDetection(LossDetection timeout) {
     nearMisses.setLossDetection(timeout);
     link.setLossDetection((int) timeout.ms());
-    witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
+    witness.setLossDetection(timeout);
   }
 
   /** Keeps the witness connection open, even while the witness's vote is not needed. */

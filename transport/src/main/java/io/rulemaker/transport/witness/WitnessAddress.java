@@ -65,11 +65,16 @@ public record WitnessAddress(String host, int port, String fingerprint) {
 
   /** Connects; the timeout also applies to each read during the handshake. */
   SSLSocket connect(SSLContext context, int timeoutMs) throws IOException {
+    return connect(context, timeoutMs, timeoutMs);
+  }
+
+  SSLSocket connect(SSLContext context, int connectTimeoutMs, int readTimeoutMs)
+      throws IOException {
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
     try {
-      socket.connect(new InetSocketAddress(host, port), timeoutMs);
+      socket.connect(new InetSocketAddress(host, port), connectTimeoutMs);
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(timeoutMs);
+      socket.setSoTimeout(readTimeoutMs);
       socket.startHandshake();
       socket.setSoTimeout(0);
       return socket;

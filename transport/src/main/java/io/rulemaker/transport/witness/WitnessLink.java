@@ -1,9 +1,11 @@
 package io.rulemaker.transport.witness;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.KeyFiles;
@@ -19,6 +21,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
@@ -33,14 +36,23 @@ public final class WitnessLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessLink.class);
 
   private static final int MAX_QUEUE_SIZE = 64;
-  private static final int CONNECT_TIMEOUT_MS = 4_000;
+
+  /** How long the witness may take to process a request, in ms. */
+  private static final int PROCESSING_MS = 500;
+
+  /** The minimum time from the start of a failed connection attempt to the next one, in ms. */
   private static final long RETRY_DELAY_MS = 500;
+
   private static final long CLOSE_TIMEOUT_MS = 500;
 
   private final KeyFiles keyFiles;
   private final String node;
-  private volatile long responseTimeoutMs;
+  private volatile LossDetection timeout;
   private final Consumer<WitnessVoteResponse> responses;
+  private final Consumer<NearMiss> nearMisses;
+
+  /** When the first request since the latest response was made, in ms; 0 if there is none. */
+  private final AtomicLong silentSinceMs = new AtomicLong();
 
   private final BlockingQueue<QueuedRequest> pendingRequests =
       new ArrayBlockingQueue<>(MAX_QUEUE_SIZE);
@@ -70,7 +82,7 @@ public final class WitnessLink implements AutoCloseable {
       this.address = address;
       readKeys();
       this.socket = handshake(WitnessAddress.parse(address));
-      this.lines = new MessageLines(node, socket, (on, entry) -> oldestPendingRequestMs = 0);
+      this.lines = new MessageLines(node, socket, (on, entry) -> onResponse());
       try {
         awaitAdmission();
       } catch (IOException e) {
@@ -89,7 +101,8 @@ public final class WitnessLink implements AutoCloseable {
                   witness.check(chain);
                   identified.set(true);
                 }),
-            CONNECT_TIMEOUT_MS);
+            responseTimeoutMs(),
+            handshakeTimeoutMs());
       } catch (IOException e) {
         // A rejection can arrive while this node is still writing its part of the handshake.
         throw identified.get() ? notEnrolled(e) : e;
@@ -100,7 +113,7 @@ public final class WitnessLink implements AutoCloseable {
      * Waits for a first response, because a TLS 1.3 server can reject a client after the handshake.
      */
     private void awaitAdmission() throws IOException {
-      socket.setSoTimeout(CONNECT_TIMEOUT_MS);
+      socket.setSoTimeout(handshakeTimeoutMs());
       lines.sendKeepalive("");
       if (lines.line() == null) {
         throw new EOFException();
@@ -148,14 +161,19 @@ public final class WitnessLink implements AutoCloseable {
      */
     boolean isResponseOverdue() {
       long since = oldestPendingRequestMs;
-      return since > 0 && nowMs() - since > responseTimeoutMs;
+      return since > 0 && nowMs() - since > responseTimeoutMs();
+    }
+
+    private void onResponse() {
+      oldestPendingRequestMs = 0;
+      endSilence();
     }
 
     private void read() {
       try {
         WitnessVoteResponse response;
         while ((response = lines.next(WitnessVoteResponse.class)) != null) {
-          oldestPendingRequestMs = 0;
+          onResponse();
           responses.accept(response);
         }
       } catch (IOException e) {
@@ -172,11 +190,39 @@ public final class WitnessLink implements AutoCloseable {
 
   /** Creates a link that connects on first use, and reconnects if a response times out. */
   public WitnessLink(
-      Path keyFile, String node, long responseTimeoutMs, Consumer<WitnessVoteResponse> responses) {
+      Path keyFile,
+      String node,
+      LossDetection timeout,
+      Consumer<WitnessVoteResponse> responses,
+      Consumer<NearMiss> nearMisses) {
     this.keyFiles = new KeyFiles(keyFile);
     this.node = node;
-    this.responseTimeoutMs = responseTimeoutMs;
+    this.timeout = timeout;
     this.responses = responses;
+    this.nearMisses = nearMisses;
+  }
+
+  /**
+   * Returns how long to wait for a response or for a TCP connection, in ms. A round trip may take
+   * one lease. A longer wait would let TCP's retransmission backoff prolong an outage.
+   */
+  private int responseTimeoutMs() {
+    return (int) timeout.leaseMs() + PROCESSING_MS;
+  }
+
+  private int handshakeTimeoutMs() {
+    return 2 * responseTimeoutMs();
+  }
+
+  /** The silence begins with a request, so a pause of this process between requests is not one. */
+  private void endSilence() {
+    long sinceMs = silentSinceMs.getAndSet(0);
+    long silentMs = nowMs() - sinceMs;
+    if (sinceMs != 0
+        && silentMs > Math.max(timeout.ms() / 2, timeout.leaseMs())
+        && silentMs < timeout.responseTimeoutMs()) {
+      nearMisses.accept(new NearMiss(PeerLink.WITNESS, silentMs, 0));
+    }
   }
 
   /** Sends a vote request to a {@link WitnessAddress} without blocking. */
@@ -197,11 +243,15 @@ public final class WitnessLink implements AutoCloseable {
   /** Clears the reported link state because the cluster no longer has a witness. */
   public void clearState() {
     state = null;
+    silentSinceMs.set(0);
   }
 
   private synchronized void enqueue(QueuedRequest request) {
     if (writer == null && !closing) {
       writer = DaemonThread.begin(this::run, "witness");
+    }
+    if (state != null && state.up()) {
+      silentSinceMs.compareAndSet(0, nowMs());
     }
     if (!pendingRequests.offer(request)) {
       LOG.debug("Dropped a request to the witness: {} requests are already queued", MAX_QUEUE_SIZE);
@@ -223,6 +273,7 @@ public final class WitnessLink implements AutoCloseable {
   }
 
   private void send(QueuedRequest request) {
+    long startMs = nowMs();
     try {
       if (connect(request.address())) {
         if (request.vote() == null) {
@@ -234,7 +285,10 @@ public final class WitnessLink implements AutoCloseable {
     } catch (IOException | IllegalArgumentException e) {
       String reason =
           e instanceof IOException failure ? WitnessAddress.obstacle(failure) : e.getMessage();
-      onFailure(request.address(), reason);
+      lastFailureMs = startMs;
+      pendingRequests.clear();
+      disconnect();
+      updateState(request.address(), reason);
     }
   }
 
@@ -255,11 +309,10 @@ public final class WitnessLink implements AutoCloseable {
    * is open.
    */
   private boolean connect(String address) throws IOException {
-    if (connection != null && connection.isResponseOverdue()) {
-      onFailure(
-          address, "no response: check that the host is up and that its firewall allows the port");
-    }
-    if (connection != null && (connection.closed || !connection.address.equals(address))) {
+    if (connection != null
+        && (connection.closed
+            || connection.isResponseOverdue()
+            || !connection.address.equals(address))) {
       disconnect();
     }
     if (connection == null) {
@@ -271,12 +324,6 @@ public final class WitnessLink implements AutoCloseable {
       updateState(address, null);
     }
     return true;
-  }
-
-  private void onFailure(String address, String reason) {
-    lastFailureMs = nowMs();
-    disconnect();
-    updateState(address, reason);
   }
 
   private void disconnect() {
@@ -320,7 +367,7 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  public void setResponseTimeout(long ms) {
-    responseTimeoutMs = ms;
+  public void setLossDetection(LossDetection timeout) {
+    this.timeout = timeout;
   }
 }

@@ -11,6 +11,7 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
@@ -91,7 +92,9 @@ class WitnessServerTest {
 
     VoteClient(String cluster, String node) {
       this.node = node;
-      this.link = new WitnessLink(keys.get(cluster).of(node), node, 2_000, answers::add);
+      this.link =
+          new WitnessLink(
+              keys.get(cluster).of(node), node, LossDetection.DEFAULT, answers::add, miss -> {});
     }
 
     WitnessVoteResponse ask(long term) throws InterruptedException {
