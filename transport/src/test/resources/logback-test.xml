@@ -7,7 +7,6 @@
   </appender>
   <!-- Suppresses the warnings about failures that the tests inject. -->
   <logger name="org.jgroups" level="ERROR"/>
-  <logger name="io.rulemaker.transport.jgroups.LinkTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.RedundantTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.LinkServer" level="OFF"/>
   <logger name="io.rulemaker.transport.kafka" level="ERROR"/>

@@ -27,7 +27,6 @@
   <logger name="org.eclipse.jetty" level="ERROR"/>
   <!-- JGroups logs lost members as errors; Rulemaker logs the relevant events itself. -->
   <logger name="org.jgroups" level="ERROR"/>
-  <logger name="io.rulemaker.transport.jgroups.LinkTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.RedundantTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.LinkServer" level="OFF"/>
   <logger name="org.apache.kafka" level="ERROR"/>

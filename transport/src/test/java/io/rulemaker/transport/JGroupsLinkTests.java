@@ -91,6 +91,31 @@ abstract class JGroupsLinkTests {
     peer("a").awaitView(mark, "a", "b");
   }
 
+  /** The timeout is longer than the test waits, so only the new instance can end the old one. */
+  @Test
+  void restartedCoordinatorReplacesItsPreviousInstanceAndNobodyElse() throws Exception {
+    for (String name : List.of("a", "b")) { // The oldest member is the coordinator.
+      peer(name).sendCommand("close");
+      peer(name).await(0, "CLOSED"::equals, "the end of its shutdown");
+      restart(name);
+    }
+    setLossDetection(600_000);
+    int mark = peer("a").mark();
+    long killed = System.currentTimeMillis();
+
+    peer("c").signal("KILL");
+    restart("c");
+
+    report("The restart", System.currentTimeMillis() - killed);
+    setLossDetection(PeerGroup.LOSS_DETECTION_MS);
+    List<String> views =
+        peer("a").since(mark).stream()
+            .map(Peer.Line::text)
+            .filter(line -> line.startsWith("VIEW"))
+            .toList();
+    assertEquals(List.of("VIEW a,b", "VIEW a,b,c"), views.stream().distinct().toList());
+  }
+
   @Test
   void detectsGracefulLeave() throws Exception {
     int mark = peer("b").mark();

@@ -10,6 +10,7 @@ import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.identity.KeyExchange;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,8 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   private static final long LINK_REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
   final LinkSettings settings;
-  final ExecutorSessions sessions = new ExecutorSessions(this);
+  final FailureDetector detector;
+  final ExecutorSessions sessions;
   List<InetSocketAddress> addresses = List.of();
   TlsSockets sockets;
 
@@ -50,7 +52,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   /** Orders the reports of views. */
   final Object viewLock = new Object();
 
-  private volatile int lossDetectionMs;
+  private HeartbeatLoop heartbeats;
   private MessageAuthenticator authenticator;
   private KeyExchange keys;
   private Consumer<Arrival> arrivalListener;
@@ -60,10 +62,15 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   private List<PeerLink> reportedLinks = List.of();
   private long linksPolledNs = System.nanoTime();
 
-  DirectChannel(LinkSettings settings) {
+  DirectChannel(LinkSettings settings, boolean isMember) {
     this.settings = settings;
     this.peers = settings.peers();
-    this.lossDetectionMs = settings.lossDetectionMs();
+    this.detector =
+        new FailureDetector(
+            settings.lossDetectionMs(),
+            miss -> arrivalListener.accept(new Arrival.NearlyLost(miss)),
+            this::reportLinks);
+    this.sessions = new ExecutorSessions(this, detector, isMember);
   }
 
   /** Begins to connect, given the resolved addresses of the members. */
@@ -76,9 +83,6 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   abstract List<String> view();
 
   abstract void sendFrame(String node, byte[] frame);
-
-  /** Returns the state of the redundant links to the connected nodes. */
-  abstract List<PeerLink> connectedLinks();
 
   /** Returns why a member that is not connected cannot be reached on a link. */
   abstract String failure(String member, int link);
@@ -108,6 +112,16 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     keys.start(this::announce, this::poll, () -> arrivalListener.accept(new Arrival.Removed()));
   }
 
+  /** Starts the failure detector, given the local UDP address of each link. */
+  void startHeartbeats(List<InetSocketAddress> own) throws LinkException {
+    try {
+      heartbeats = new HeartbeatLoop(detector, own, authenticator);
+    } catch (IOException e) {
+      throw new LinkException("cannot start the failure detector: " + e.getMessage(), e);
+    }
+    heartbeats.start();
+  }
+
   private void poll() {
     sockets.closeRevoked();
     if (System.nanoTime() - linksPolledNs >= LINK_REPORT_INTERVAL_NS) {
@@ -118,12 +132,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
 
   @Override
   public void setLossDetection(int ms) {
-    lossDetectionMs = ms;
-  }
-
-  @Override
-  public int lossDetectionMs() {
-    return lossDetectionMs;
+    detector.setLossDetection(ms);
   }
 
   @Override
@@ -145,7 +154,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   synchronized void reportLinks() {
     Set<String> seen = Set.copyOf(reported.members());
     awaitedSinceMs.keySet().removeAll(seen);
-    List<PeerLink> now = new ArrayList<>(connectedLinks());
+    List<PeerLink> now = new ArrayList<>(detector.links());
     now.removeIf(link -> !seen.contains(link.node()));
     peers.forEach(
         (peer, configured) -> {
@@ -235,6 +244,9 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     if (keys != null) {
       keys.close();
       stop();
+    }
+    if (heartbeats != null) {
+      heartbeats.close();
     }
   }
 }

@@ -2,7 +2,6 @@ package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
-import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.LinkSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +25,9 @@ public final class ExecutorChannel extends DirectChannel {
   /** The delay after a failed handshake, which costs the member much more than a refusal. */
   private static final long HANDSHAKE_RETRY_MS = 1_000;
 
+  /** The delay while a member in the view has no connection, so that an outage ends promptly. */
+  private static final long RECONNECT_MS = 50;
+
   private record Link(String member, int number) {}
 
   /** The links that have a thread. */
@@ -36,12 +38,13 @@ public final class ExecutorChannel extends DirectChannel {
 
   /** Creates a channel whose connections originate from the hosts of this node's addresses. */
   public ExecutorChannel(LinkSettings settings) {
-    super(settings);
+    super(settings, /* isMember= */ false);
   }
 
   @Override
-  void start(Map<String, List<InetSocketAddress>> members) {
-    sessions.start(/* onMember= */ false);
+  void start(Map<String, List<InetSocketAddress>> members) throws LinkException {
+    startHeartbeats(
+        addresses.stream().map(own -> new InetSocketAddress(own.getAddress(), 0)).toList());
     presenceChanged();
     know(peers);
   }
@@ -73,12 +76,17 @@ public final class ExecutorChannel extends DirectChannel {
         theirs = addressesOf(link.member());
         if (closed || link.number() >= theirs.size()) {
           served.remove(link);
-          return;
+          break;
         }
       }
       long startNs = System.nanoTime();
-      long intervalNs = TimeUnit.MILLISECONDS.toNanos(connect(link, theirs));
+      long retryMs = connect(link, theirs);
+      boolean urgent = sessions.isInterrupted(link.member());
+      long intervalNs = TimeUnit.MILLISECONDS.toNanos(urgent ? RECONNECT_MS : retryMs);
       LockSupport.parkNanos(startNs + intervalNs - System.nanoTime());
+    }
+    if (!peers.containsKey(link.member())) {
+      sessions.end(link.member());
     }
   }
 
@@ -111,11 +119,6 @@ public final class ExecutorChannel extends DirectChannel {
   @Override
   void sendFrame(String node, byte[] frame) {
     sessions.send(node, frame);
-  }
-
-  @Override
-  List<PeerLink> connectedLinks() {
-    return sessions.links();
   }
 
   @Override

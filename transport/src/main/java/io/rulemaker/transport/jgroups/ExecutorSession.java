@@ -1,25 +1,22 @@
 package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
-import io.rulemaker.controller.port.PeerLink;
-import io.rulemaker.scheduler.config.LossDetection;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,25 +25,23 @@ import org.slf4j.LoggerFactory;
  * links until it is acknowledged, so that it arrives once and in order even if connections break.
  *
  * <p>A packet consists of the number of the last frame received, the number of its own frame (0 for
- * a heartbeat), the frame's length and the frame. An empty frame ends the session. Thread-safe.
+ * a heartbeat, -1 to request one), the frame's length and the frame. An empty frame ends the
+ * session. Thread-safe.
  */
-final class ExecutorSession {
+final class ExecutorSession implements FailureDetector.Peer {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorSession.class);
 
   /** The limit for one frame, and for the frames that the peer has not acknowledged. */
   private static final int MAX_BYTES = 64 << 20;
 
   private static final int CHUNK_BYTES = 16 << 10;
-  private static final int HEARTBEATS_PER_TIMEOUT = 6;
-
-  /** How long a peer whose connections have all closed may take to reconnect, in ms. */
-  private static final long RECONNECT_MS = 800;
+  private static final long HEARTBEAT = 0;
+  private static final long HEARTBEAT_REQUEST = -1;
 
   private static final byte[] EMPTY = {};
 
   /** The node that has the session. */
   interface Owner {
-    int lossDetectionMs();
 
     void receive(String sender, ByteBuffer frame);
 
@@ -56,12 +51,14 @@ final class ExecutorSession {
 
   final String peer;
   final long id;
-  private final List<String> addresses;
   private final Owner owner;
+  private final boolean onMember;
+  private final FailureDetector.Watch watch;
 
   // The lock of this object guards the connections and the outgoing frames.
   private final Socket[] sockets;
-  private final long[] changedMs;
+  private final boolean[] requestDue;
+  private final boolean[] heartbeatDue;
   private final NavigableMap<Long, byte[]> unacknowledged = new TreeMap<>();
   private long unacknowledgedBytes;
   private long sent;
@@ -69,21 +66,27 @@ final class ExecutorSession {
   /** Orders the calls of the owner. A separate lock, so that a busy peer cannot block senders. */
   private final Object delivery = new Object();
 
-  private final AtomicLong remainingMs = new AtomicLong(RECONNECT_MS);
   private volatile long received;
   private volatile boolean established;
   private volatile boolean present;
   private volatile boolean ended;
 
   /** Creates a session without connections, given the peer's address on each link. */
-  ExecutorSession(String peer, long id, List<String> addresses, Owner owner) {
+  ExecutorSession(
+      String peer,
+      long id,
+      List<String> addresses,
+      Owner owner,
+      FailureDetector detector,
+      boolean onMember) {
     this.peer = peer;
     this.id = id;
-    this.addresses = List.copyOf(addresses);
     this.owner = owner;
     this.sockets = new Socket[addresses.size()];
-    this.changedMs = new long[addresses.size()];
-    Arrays.fill(changedMs, System.currentTimeMillis());
+    this.onMember = onMember;
+    this.requestDue = new boolean[sockets.length];
+    this.heartbeatDue = new boolean[sockets.length];
+    this.watch = detector.watch(peer, id, addresses, this);
   }
 
   /** Returns whether the session has ever had a connection. */
@@ -100,7 +103,7 @@ final class ExecutorSession {
   }
 
   int linkCount() {
-    return addresses.size();
+    return sockets.length;
   }
 
   /** Queues a frame. Drops it if the peer is absent, or has stopped acknowledging frames. */
@@ -121,13 +124,17 @@ final class ExecutorSession {
   void serve(int link, Socket socket) {
     try {
       socket.setTcpNoDelay(true);
+      socket.setSoTimeout(0);
       established = true;
+      watch.connected(link);
+      if (!onMember) {
+        watch.setDestination(link, (InetSocketAddress) socket.getRemoteSocketAddress());
+      }
       replace(link, socket);
       DaemonThread.begin(() -> write(link, socket), "session-writer");
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       while (!ended) {
-        socket.setSoTimeout(owner.lossDetectionMs());
-        readPacket(in);
+        readPacket(link, in);
       }
     } catch (ProtocolException e) {
       LOG.warn("Disconnected node '{}': {}", peer, e.getMessage());
@@ -144,16 +151,12 @@ final class ExecutorSession {
       TlsSockets.abort(sockets[link]);
     }
     sockets[link] = socket;
-    changedMs[link] = System.currentTimeMillis();
     notifyAll();
   }
 
   private synchronized void disconnect(int link, Socket socket) {
     if (sockets[link] == socket) {
       replace(link, null);
-      if (!isConnected()) {
-        remainingMs.accumulateAndGet(RECONNECT_MS, Math::min); // The process has probably exited.
-      }
     } else {
       TlsSockets.abort(socket);
     }
@@ -163,7 +166,7 @@ final class ExecutorSession {
     return Arrays.stream(sockets).anyMatch(Objects::nonNull);
   }
 
-  private void readPacket(DataInputStream in) throws IOException {
+  private void readPacket(int link, DataInputStream in) throws IOException {
     acknowledge(in.readLong());
     long number = in.readLong();
     int length = in.readInt();
@@ -175,9 +178,12 @@ final class ExecutorSession {
       byte[] chunk = new byte[Math.min(CHUNK_BYTES, length - frame.size())];
       in.readFully(chunk);
       frame.writeBytes(chunk);
-      remainingMs.set(
-          JGroupsStack.silenceMs(owner.lossDetectionMs()) + owner.lossDetectionMs() / 10);
+      watch.dataReceived(link);
+      watch.messageReceived();
     } while (frame.size() < length);
+    if (number == HEARTBEAT_REQUEST) {
+      sendHeartbeat(link);
+    }
     synchronized (delivery) {
       setPresent(!ended);
       if (!ended && number == received + 1) {
@@ -205,7 +211,7 @@ final class ExecutorSession {
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
       long written = 0;
-      for (Map.Entry<Long, byte[]> next = Map.entry(0L, EMPTY);
+      for (Map.Entry<Long, byte[]> next = Map.entry(HEARTBEAT, EMPTY);
           next != null;
           next = awaitFrame(link, socket, written)) {
         out.writeLong(received);
@@ -220,30 +226,57 @@ final class ExecutorSession {
     }
   }
 
-  /** Returns the next frame, or a heartbeat if none comes in time; null if the link is closed. */
+  /** Waits for the next frame or heartbeat to write; returns null if the link is closed. */
   private synchronized Map.Entry<Long, byte[]> awaitFrame(int link, Socket socket, long written)
       throws InterruptedException {
-    // A peer that has just started still uses the default timeout.
-    long timeoutMs = Math.min(owner.lossDetectionMs(), LossDetection.DEFAULT.ms());
-    if (sockets[link] == socket && unacknowledged.higherKey(written) == null) {
-      wait(timeoutMs / HEARTBEATS_PER_TIMEOUT);
+    while (sockets[link] == socket) {
+      if (requestDue[link] || heartbeatDue[link]) {
+        long number = requestDue[link] ? HEARTBEAT_REQUEST : HEARTBEAT;
+        requestDue[link] = false;
+        heartbeatDue[link] = false;
+        return Map.entry(number, EMPTY);
+      }
+      Map.Entry<Long, byte[]> frame = unacknowledged.higherEntry(written);
+      if (frame != null) {
+        return frame;
+      }
+      wait();
     }
-    return sockets[link] != socket
-        ? null
-        : Objects.requireNonNullElse(unacknowledged.higherEntry(written), Map.entry(0L, EMPTY));
+    return null;
   }
 
-  /**
-   * Counts time toward the peer's loss detection time, and returns whether that has expired. The
-   * caller counts its intervals instead of reading a clock, so that a pause of this process does
-   * not count.
-   */
-  boolean expiresAfter(long elapsedMs) {
-    return remainingMs.addAndGet(-elapsedMs) <= 0;
+  private synchronized void sendHeartbeat(int link) {
+    heartbeatDue[link] = true;
+    notifyAll();
+  }
+
+  @Override
+  public synchronized void requestHeartbeat() {
+    Arrays.fill(requestDue, true);
+    notifyAll();
+  }
+
+  @Override
+  public void reconnect(int link) {
+    replace(link, null);
+  }
+
+  @Override
+  public void lost() {
+    synchronized (delivery) {
+      if (!watch.isLost()) {
+        return; // A packet has arrived meanwhile.
+      }
+      if (onMember) {
+        end();
+      } else {
+        setPresent(false);
+      }
+    }
   }
 
   /** Records whether the peer is in this node's view. Its next packet makes it present again. */
-  void setPresent(boolean value) {
+  private void setPresent(boolean value) {
     synchronized (delivery) {
       if (present != value) {
         present = value;
@@ -255,20 +288,13 @@ final class ExecutorSession {
   /** Ends the session for good, and closes its connections. */
   void end() {
     ended = true;
+    watch.close();
     setPresent(false);
     for (int link = 0; link < sockets.length; link++) {
       replace(link, null);
     }
-  }
-
-  /** Returns the state of each link, if the peer is present and has several. */
-  synchronized List<PeerLink> links() {
-    List<PeerLink> links = new ArrayList<>();
-    for (int link = 0; present && sockets.length > 1 && link < sockets.length; link++) {
-      boolean up =
-          sockets[link] != null || System.currentTimeMillis() - changedMs[link] < RECONNECT_MS;
-      links.add(new PeerLink(peer, link, addresses.get(link), up, changedMs[link]));
+    synchronized (this) {
+      unacknowledged.clear();
     }
-    return links;
   }
 }

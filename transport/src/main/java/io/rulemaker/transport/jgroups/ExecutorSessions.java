@@ -2,7 +2,6 @@ package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.common.DaemonThread;
-import io.rulemaker.controller.port.PeerLink;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -26,39 +25,18 @@ import java.util.concurrent.locks.LockSupport;
 final class ExecutorSessions {
   private static final FormatVersion FORMAT = new FormatVersion("executor session", 1);
   private static final String ADDRESSES = "[\\w.:%\\[\\]-]{1,300}(,[\\w.:%\\[\\]-]{1,300}){0,7}";
-  private static final long CHECK_INTERVAL_MS = 100;
   private static final long LEAVE_TIMEOUT_MS = 1_000;
 
   private final Map<String, ExecutorSession> sessions = new ConcurrentSkipListMap<>();
   private final ExecutorSession.Owner owner;
+  private final FailureDetector detector;
+  private final boolean onMember;
   private volatile boolean closed;
 
-  ExecutorSessions(ExecutorSession.Owner owner) {
+  ExecutorSessions(ExecutorSession.Owner owner, FailureDetector detector, boolean onMember) {
     this.owner = owner;
-  }
-
-  /** Starts to detect failed peers. */
-  void start(boolean onMember) {
-    DaemonThread.begin(
-        () -> {
-          while (!closed) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MS));
-            sessions.values().forEach(session -> check(session, onMember));
-          }
-        },
-        "session-checker");
-  }
-
-  private void check(ExecutorSession session, boolean onMember) {
-    if (session.hasEnded()) {
-      sessions.remove(session.peer, session);
-    } else if (session.expiresAfter(CHECK_INTERVAL_MS)) {
-      if (onMember) {
-        session.end();
-      } else {
-        session.setPresent(false);
-      }
-    }
+    this.detector = detector;
+    this.onMember = onMember;
   }
 
   /**
@@ -88,7 +66,7 @@ final class ExecutorSessions {
     ExecutorSession known = sessions.get(member);
     return known != null && !known.hasEnded() && known.linkCount() == addresses.size()
         ? known
-        : replace(new ExecutorSession(member, new SecureRandom().nextLong(), addresses, owner));
+        : replace(member, new SecureRandom().nextLong(), addresses);
   }
 
   /** Answers the request on a new connection from an executor, and serves it on another thread. */
@@ -103,7 +81,7 @@ final class ExecutorSessions {
     if (!text.matches(ADDRESSES) || link >= addresses.size()) {
       throw new ProtocolException("invalid session request");
     }
-    ExecutorSession session = admit(new ExecutorSession(executor, id, addresses, owner), resumes);
+    ExecutorSession session = admit(executor, id, addresses, resumes);
     new DataOutputStream(socket.getOutputStream()).writeBoolean(session != null);
     if (session == null) {
       socket.close();
@@ -113,22 +91,29 @@ final class ExecutorSessions {
   }
 
   /** Returns the requested session; null if it has ended, so that frames may have been lost. */
-  private synchronized ExecutorSession admit(ExecutorSession requested, boolean resumes) {
-    ExecutorSession known = sessions.get(requested.peer);
-    if (known != null && known.id == requested.id && known.linkCount() == requested.linkCount()) {
+  private synchronized ExecutorSession admit(
+      String peer, long id, List<String> addresses, boolean resumes) {
+    ExecutorSession known = sessions.get(peer);
+    if (known != null && known.id == id && known.linkCount() == addresses.size()) {
       return known.hasEnded() ? null : known;
     }
-    return resumes || closed ? null : replace(requested);
+    return resumes || closed ? null : replace(peer, id, addresses);
   }
 
   /** Ends the peer's previous session first, so that a restart is seen as a leave and a join. */
-  private ExecutorSession replace(ExecutorSession session) {
-    ExecutorSession previous = sessions.get(session.peer);
-    if (previous != null) {
-      previous.end();
-    }
-    sessions.put(session.peer, session);
+  private ExecutorSession replace(String peer, long id, List<String> addresses) {
+    end(peer);
+    ExecutorSession session = new ExecutorSession(peer, id, addresses, owner, detector, onMember);
+    sessions.put(peer, session);
     return session;
+  }
+
+  /** Ends the session with a peer, if there is one. */
+  void end(String peer) {
+    ExecutorSession session = sessions.get(peer);
+    if (session != null) {
+      session.end();
+    }
   }
 
   /** Returns the names of the present peers, sorted. */
@@ -139,8 +124,10 @@ final class ExecutorSessions {
         .toList();
   }
 
-  List<PeerLink> links() {
-    return sessions.values().stream().flatMap(session -> session.links().stream()).toList();
+  /** Returns whether a peer is present, but has no connection. */
+  boolean isInterrupted(String peer) {
+    ExecutorSession session = sessions.get(peer);
+    return session != null && session.isPresent() && !session.isConnected();
   }
 
   /** Queues a frame for a peer, or drops it if the peer is absent. */

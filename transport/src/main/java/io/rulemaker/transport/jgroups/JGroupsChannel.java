@@ -2,13 +2,11 @@ package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
-import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.LinkSettings;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +20,6 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
-import org.jgroups.protocols.BasicTCP;
 import org.jgroups.protocols.TCPPING;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,30 +35,30 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
   private final ViewTracker tracker = new ViewTracker();
   private volatile JChannel channel;
   private volatile Map<String, Address> members = Map.of();
-  private List<PeerLink> connected = List.of();
 
   public JGroupsChannel(LinkSettings settings) {
-    super(settings);
+    super(settings, /* isMember= */ true);
   }
 
   @Override
   void start(Map<String, List<InetSocketAddress>> configured) throws LinkException {
     configured.forEach(directory::learn);
     sockets.setMemberHosts(hosts(configured));
-    sessions.start(/* onMember= */ true);
+
     try {
       channel =
           JGroupsStack.channel(
-              transport(),
+              new RedundantTransport(addresses, directory, failures),
               initialHosts(configured),
               configured.keySet(),
               sockets,
-              lossDetectionMs());
+              detector);
       channel.setName(settings.node());
       channel.addAddressGenerator(() -> NodeAddress.of(settings.node(), addresses));
       channel.setReceiver(this);
       mergeGrace().setExpiryListener(this::reportMembers);
       channel.connect(settings.cluster());
+      startHeartbeats(addresses);
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw joinFailure(e);
@@ -114,37 +111,6 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
     AdaptiveMerge merge = channel.getProtocolStack().findProtocol(AdaptiveMerge.class);
     merge.setMembers(peers.keySet());
     reportLinks();
-  }
-
-  private BasicTCP transport() {
-    return addresses.size() == 1
-        ? JGroupsStack.transport(addresses.get(0), failures)
-        : JGroupsStack.transport(
-            addresses, directory, failures, lossDetectionMs(), this::reportLinks);
-  }
-
-  private synchronized void reportLinks(List<LinkFailureDetector.Link> links) {
-    long offsetMs = System.currentTimeMillis() - PeriodicLinkChecker.nowMs();
-    List<PeerLink> named = new ArrayList<>();
-    for (LinkFailureDetector.Link link : links) {
-      LinkDirectory.Entry peer = directory.find(link.member()).orElse(null);
-      if (peer != null) {
-        named.add(
-            new PeerLink(
-                peer.node(),
-                link.number(),
-                Addresses.text(peer.addresses().get(link.number())),
-                link.up(),
-                link.changedMs() + offsetMs));
-      }
-    }
-    connected = named;
-    reportLinks();
-  }
-
-  @Override
-  List<PeerLink> connectedLinks() {
-    return Stream.concat(connected.stream(), sessions.links().stream()).toList();
   }
 
   @Override
@@ -221,7 +187,7 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
     }
     // Sending the leave message blocks if the buffers of a frozen peer are full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
-    leaving.await(lossDetectionMs() + LEAVE_TIMEOUT_MS);
+    leaving.await(detector.timeout().ms() + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
       LOG.warn("Timed out sending the leave message; some members may see this node as failed");
     }

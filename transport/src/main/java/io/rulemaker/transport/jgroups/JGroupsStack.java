@@ -1,11 +1,10 @@
 package io.rulemaker.transport.jgroups;
 
-import java.net.InetAddress;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.BaseBundler;
 import org.jgroups.protocols.BasicTCP;
@@ -17,14 +16,7 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.SocketFactory;
 
-/**
- * Builds the JGroups protocol stack, bottom to top, and sets its timeouts.
- *
- * <p>A process that dies closes its connections, and the transport suspects it immediately. A
- * silent member (frozen, powered off or isolated) is suspected after 70% of the loss detection
- * time. A suspected member is pinged once more, and is considered failed if it does not respond
- * within 10% of that timeout.
- */
+/** Builds the JGroups protocol stack, bottom to top, and sets its timeouts. */
 final class JGroupsStack {
   /**
    * The TCP connect timeout. It can be short, because even a busy host's kernel accepts quickly.
@@ -48,7 +40,10 @@ final class JGroupsStack {
   /** The timeout after which an unfinished merge is abandoned and retried, in ms. */
   private static final int MERGE_TIMEOUT_MS = 2_000;
 
-  /** How long a node that a merge has left out stays connected: enough for two more merges. */
+  /**
+   * How long a node that a merge has left out stays connected beyond the loss detection time:
+   * enough for two more merges.
+   */
   private static final int MERGE_GRACE_MS = 2 * (MERGE_INTERVAL_MS + MERGE_TIMEOUT_MS);
 
   /**
@@ -60,12 +55,13 @@ final class JGroupsStack {
   /** The maximum number of in-flight messages to one member; beyond it, senders block. */
   private static final int MAX_IN_FLIGHT_MESSAGES = 16_384;
 
-  private JGroupsStack() {}
+  /** A message that a broken connection has lost arrives after up to four intervals. */
+  private static final int RETRANSMIT_INTERVALS_PER_LEASE = 8;
 
-  /** Returns how long a member may be silent before it is suspected, in ms. */
-  static long silenceMs(int lossDetectionMs) {
-    return lossDetectionMs * 7L / 10;
-  }
+  /** The shortest time for which JGroups keeps the undelivered messages of a silent member. */
+  private static final long MIN_RETENTION_MS = 10_000;
+
+  private JGroupsStack() {}
 
   /**
    * Creates a channel that is not connected yet.
@@ -74,24 +70,23 @@ final class JGroupsStack {
    * @param members the names of all members
    */
   static JChannel channel(
-      BasicTCP transport,
+      RedundantTransport transport,
       Collection<InetSocketAddress> peers,
       Set<String> members,
       SocketFactory sockets,
-      int lossDetectionMs)
+      FailureDetector detector)
       throws Exception { // JGroups declares the generic Exception.
     prepare(transport, sockets);
-    long silenceMs = silenceMs(lossDetectionMs);
+    MergeGrace grace = new MergeGrace(() -> detector.timeout().ms() + MERGE_GRACE_MS);
     JChannel channel =
         new JChannel(
             List.of(
                 transport,
                 new FanOut(),
-                new MergeGrace(MERGE_GRACE_MS),
+                new MemberMonitor(detector, transport, grace),
+                grace,
                 discovery(peers),
                 new AdaptiveMerge(MERGE_INTERVAL_MS, MERGE_RESPONSE_TIMEOUT_MS, members),
-                new AdjustableFailureDetector(silenceMs),
-                new SuspectVerifier(),
                 new NAKACK4().logDiscardMessages(false).setXmitInterval(RETRANSMIT_INTERVAL_MS),
                 new UNICAST4().capacity(MAX_IN_FLIGHT_MESSAGES),
                 new GMS()
@@ -103,21 +98,30 @@ final class JGroupsStack {
     // One sender thread per destination: an unresponsive member must not delay the others (see
     // FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
-    setLossDetection(channel, lossDetectionMs);
+    setLossDetection(channel, (int) detector.timeout().ms());
     return channel;
   }
 
   /** Sets all timeouts that derive from the loss detection time, even on a connected channel. */
   static void setLossDetection(JChannel channel, int lossDetectionMs) {
     ProtocolStack stack = channel.getProtocolStack();
-    AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
-    detector.setSilence(silenceMs(lossDetectionMs));
-    SuspectVerifier verification = stack.findProtocol(SuspectVerifier.class);
-    verification.setTimeout(lossDetectionMs / 10);
+    stack
+        .<MemberMonitor>findProtocol(MemberMonitor.class)
+        .detector
+        .setLossDetection(lossDetectionMs);
     GMS membership = stack.findProtocol(GMS.class);
     membership.setLeaveTimeout(lossDetectionMs).setViewAckCollectionTimeout(lossDetectionMs / 4);
-    if (stack.getTransport() instanceof RedundantTransport links) {
-      links.setSilence(silenceMs(lossDetectionMs));
+    LossDetection timeout = new LossDetection(lossDetectionMs);
+    UNICAST4 unicast = stack.findProtocol(UNICAST4.class);
+    unicast.setConnExpiryTimeout(Math.max(MIN_RETENTION_MS, 2 * timeout.responseTimeoutMs()));
+    long intervalMs =
+        Math.min(RETRANSMIT_INTERVAL_MS, timeout.leaseMs() / RETRANSMIT_INTERVALS_PER_LEASE);
+    if (unicast.getXmitInterval() != intervalMs) {
+      unicast.setXmitInterval(intervalMs);
+      if (unicast.isXmitTaskRunning()) {
+        unicast.stopRetransmitTask();
+        unicast.startRetransmitTask();
+      }
     }
   }
 
@@ -134,32 +138,8 @@ final class JGroupsStack {
         .<TCPPING>sendCacheOnJoin(true);
   }
 
-  static BasicTCP transport(InetSocketAddress address, LinkFailures failures) {
-    LinkTransport transport = new LinkTransport(failures);
-    transport.setBindAddress(address.getAddress()).setBindPort(address.getPort());
-    return transport;
-  }
-
-  /** Creates the transport for multiple links. */
-  static BasicTCP transport(
-      List<InetSocketAddress> addresses,
-      LinkDirectory directory,
-      LinkFailures failures,
-      int lossDetectionMs,
-      Consumer<List<LinkFailureDetector.Link>> statusListener) {
-    BasicTCP transport =
-        new RedundantTransport(
-            addresses, directory, failures, silenceMs(lossDetectionMs), statusListener);
-    // LinkServers does the listening, but JGroups still requires a valid bind address.
-    transport
-        .setBindAddress(InetAddress.getLoopbackAddress())
-        .setBindPort(addresses.get(0).getPort());
-    return transport;
-  }
-
   private static void prepare(BasicTCP transport, SocketFactory sockets) {
     transport.setPortRange(0).setBundlerType(PruningBundler.class.getName());
-    transport.enableSuspectEvents(true);
     transport.tcpNodelay(true);
     transport.setSockConnTimeout(CONNECT_TIMEOUT_MS);
     transport.setPeerAddrReadTimeout(CONNECT_TIMEOUT_MS);

@@ -47,6 +47,9 @@ final class LinkDirectory {
 
   /** Returns the address of a node on a link; empty if it has none there, or is unknown. */
   Optional<InetSocketAddress> address(Address identity, int link) {
+    if (link == 0 && identity instanceof IpAddress first) {
+      return Optional.of(new InetSocketAddress(first.getIpAddress(), first.getPort()));
+    }
     return find(identity)
         .map(Entry::addresses)
         .filter(addresses -> link < addresses.size())

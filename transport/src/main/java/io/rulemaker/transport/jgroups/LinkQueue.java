@@ -20,7 +20,7 @@ final class LinkQueue {
   private static final int CAPACITY = 128;
 
   /** The backoff after a send failure, in ns. Packets are dropped during the backoff. */
-  private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long IDLE_TIMEOUT_S = 5;
 

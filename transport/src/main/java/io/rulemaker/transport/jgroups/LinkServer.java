@@ -3,9 +3,7 @@ package io.rulemaker.transport.jgroups;
 import java.io.Closeable;
 import java.io.DataInput;
 import java.net.InetSocketAddress;
-import java.util.function.Consumer;
 import org.jgroups.Address;
-import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.TcpConnection;
 import org.jgroups.blocks.cs.TcpServer;
@@ -21,13 +19,12 @@ import org.jgroups.util.Util;
 final class LinkServer extends TcpServer {
   private final int link;
   private final LinkDirectory directory;
-  private final Consumer<Address> receiveListener;
+  private final RedundantTransport transport;
 
   /**
    * Binds to an address. Connections are accepted only after {@link #start}.
    *
    * @param identity the address that identifies this node
-   * @param receiveListener called with the sender of each received packet
    * @throws Exception as declared by JGroups; a BindException if the address cannot be used
    */
   LinkServer(
@@ -37,13 +34,13 @@ final class LinkServer extends TcpServer {
       InetSocketAddress address,
       IpAddress identity,
       LinkDirectory directory,
-      Consumer<Address> receiveListener)
+      RedundantTransport transport)
       throws Exception {
     super(threads, sockets, address.getAddress(), address.getPort(), address.getPort(), null, 0, 0);
     this.local_addr = identity;
     this.link = link;
     this.directory = directory;
-    this.receiveListener = receiveListener;
+    this.transport = transport;
     // Also bind outgoing connections to this link's address.
     clientBindAddress(address.getAddress());
   }
@@ -73,7 +70,17 @@ final class LinkServer extends TcpServer {
   @Override
   public void receive(Address sender, DataInput in, int length) throws Exception {
     super.receive(sender, in, length);
-    receiveListener.accept(sender);
+    transport.dataReceived(sender, link);
+  }
+
+  @Override
+  public void replaceConnection(Address peer, Connection connection) {
+    transport.connected(peer, link);
+    Connection previous = conns.put(peer, connection);
+    if (previous != null) {
+      // The superclass would flush it, which blocks until TCP retransmits if its buffer is full.
+      factory.newThread(() -> abort(peer, previous), "link-closing").start();
+    }
   }
 
   /** Stops the server and releases its address, even if {@link #start} was not called. */
@@ -83,10 +90,10 @@ final class LinkServer extends TcpServer {
   }
 
   /** Closes a connection abruptly, because a graceful close blocks if the peer is frozen. */
-  static void abort(BaseServer server, Address peer, Connection connection) {
+  void abort(Address peer, Connection connection) {
     Closeable abruptly = () -> connection.close(/* graceful= */ false);
     Util.close(abruptly); // Util.close ignores errors.
-    server.removeConnectionIfPresent(peer, connection);
+    removeConnectionIfPresent(peer, connection);
   }
 
   /** Returns the connection with a node; null if there is none. */

@@ -5,12 +5,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jgroups.Address;
 import org.jgroups.blocks.cs.Connection;
-import org.jgroups.blocks.cs.ConnectionListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +20,6 @@ final class LinkServers {
   private static final Logger LOG = LoggerFactory.getLogger(LinkServers.class);
 
   private final List<InetSocketAddress> own;
-  private final BiConsumer<Integer, Connection> closeListener;
   private final AtomicReferenceArray<LinkServer> servers;
   private final boolean[] failureLogged;
   private final ServerFactory factory;
@@ -32,14 +29,10 @@ final class LinkServers {
     LinkServer create(int link) throws Exception; // JGroups declares the generic Exception.
   }
 
-  /** Creates the links without opening them. The listener receives each closed connection. */
-  LinkServers(
-      List<InetSocketAddress> own,
-      ServerFactory factory,
-      BiConsumer<Integer, Connection> closeListener) {
+  /** Creates the links without opening them. */
+  LinkServers(List<InetSocketAddress> own, ServerFactory factory) {
     this.own = List.copyOf(own);
     this.factory = factory;
-    this.closeListener = closeListener;
     this.servers = new AtomicReferenceArray<>(own.size());
     this.failureLogged = new boolean[own.size()];
   }
@@ -52,7 +45,9 @@ final class LinkServers {
         open(link);
       } catch (BindException e) {
         failure = e;
-        logBindFailure(link, e);
+        if (own.size() > 1) {
+          logBindFailure(link, e);
+        }
       }
     }
     if (bound().isEmpty()) {
@@ -65,19 +60,7 @@ final class LinkServers {
   }
 
   private void open(int link) throws Exception {
-    LinkServer server = factory.create(link);
-
-    server.addConnectionListener(
-        new ConnectionListener() {
-          @Override
-          public void connectionClosed(Connection connection) {
-            closeListener.accept(link, connection);
-          }
-
-          @Override
-          public void connectionEstablished(Connection connection) {}
-        });
-    servers.set(link, server);
+    servers.set(link, factory.create(link));
   }
 
   private void logBindFailure(int link, Exception cause) {
@@ -131,11 +114,6 @@ final class LinkServers {
     return server != null && server.canReach(peer);
   }
 
-  boolean isConnected(Address peer, int link) {
-    LinkServer server = servers.get(link);
-    return server != null && server.connectionEstablishedTo(peer);
-  }
-
   void send(int link, Address peer, byte[] packet) throws Exception {
     LinkServer server = servers.get(link);
     if (server != null && server.canReach(peer)) {
@@ -143,18 +121,12 @@ final class LinkServers {
     }
   }
 
-  /** Returns the connection with a node on a link; null if there is none. */
-  Connection connection(Address peer, int link) {
-    LinkServer server = servers.get(link);
-    return server == null ? null : server.connection(peer);
-  }
-
   /** Closes the connection to a peer on one link, so that the next send reconnects. */
   void discard(Address peer, int link) {
     LinkServer server = servers.get(link);
-    Connection connection = connection(peer, link);
-    if (server != null && connection != null) {
-      LinkServer.abort(server, peer, connection);
+    Connection connection = server == null ? null : server.connection(peer);
+    if (connection != null) {
+      server.abort(peer, connection);
     }
   }
 

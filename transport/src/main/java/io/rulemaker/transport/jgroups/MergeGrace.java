@@ -1,11 +1,14 @@
 package io.rulemaker.transport.jgroups;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -22,7 +25,7 @@ import org.jgroups.stack.Protocol;
  * this protocol keeps its connections and heartbeats to such a node, and {@link #members} lists it.
  */
 final class MergeGrace extends Protocol {
-  private final long graceMs;
+  private final LongSupplier graceMs;
 
   /** The nodes that were left out, each with the view that omitted it. */
   private final Map<Address, View> omitted = new LinkedHashMap<>();
@@ -31,7 +34,7 @@ final class MergeGrace extends Protocol {
   private volatile List<Address> members = List.of();
   private volatile Runnable expiryListener = () -> {};
 
-  MergeGrace(long graceMs) {
+  MergeGrace(LongSupplier graceMs) {
     this.graceMs = graceMs;
   }
 
@@ -60,14 +63,24 @@ final class MergeGrace extends Protocol {
         view.getMembers().stream().map(NodeAddress::name).collect(Collectors.toSet());
     omitted.keySet().removeIf(node -> names.contains(NodeAddress.name(node)));
     if (omitted.containsValue(view)) {
-      getTransport().getTimer().schedule(() -> expire(view), graceMs, TimeUnit.MILLISECONDS);
+      getTransport()
+          .getTimer()
+          .schedule(
+              () -> expireIf(entry -> entry.getValue().equals(view)),
+              graceMs.getAsLong(),
+              TimeUnit.MILLISECONDS);
     }
     return updateTransport();
   }
 
-  private void expire(View merged) {
+  /** Ends the grace period of nodes that the failure detector has lost. */
+  void expire(Collection<Address> lost) {
+    expireIf(entry -> lost.contains(entry.getKey()));
+  }
+
+  private void expireIf(Predicate<Map.Entry<Address, View>> condition) {
     synchronized (this) {
-      if (!omitted.values().removeIf(merged::equals)) {
+      if (!omitted.entrySet().removeIf(condition)) {
         return;
       }
       updateTransport();

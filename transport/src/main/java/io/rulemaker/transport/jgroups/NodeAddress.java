@@ -23,13 +23,11 @@ final class NodeAddress {
 
   static Address of(String node, List<InetSocketAddress> addresses) {
     ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
-    if (addresses.size() > 1) {
-      List<String> texts =
-          addresses.stream()
-              .map(each -> each.getAddress().getHostAddress() + "/" + each.getPort())
-              .toList();
-      address.put(LINKS, bytes(String.join(",", texts)));
-    }
+    List<String> texts =
+        addresses.stream()
+            .map(each -> each.getAddress().getHostAddress() + "/" + each.getPort())
+            .toList();
+    address.put(LINKS, bytes(String.join(",", texts)));
     return address;
   }
 

@@ -1,27 +1,26 @@
 package io.rulemaker.transport.jgroups;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
-import org.jgroups.blocks.cs.Connection;
 import org.jgroups.logging.Log;
 import org.jgroups.logging.LogFactory;
 import org.jgroups.protocols.BasicTCP;
 import org.jgroups.stack.IpAddress;
 
 /**
- * A transport over multiple redundant links. It sends each packet on all links and passes every
+ * A transport over one or more redundant links. It sends each packet on all links and passes every
  * received copy up the stack. The protocols above it deliver each message once and in order,
  * because they are designed for transports that lose, duplicate and reorder packets; they also form
  * the same views regardless of the number of links. A node is considered silent only if all its
@@ -30,37 +29,46 @@ import org.jgroups.stack.IpAddress;
 class RedundantTransport extends BasicTCP {
   private static final Log CONNECTIONS = LogFactory.getLog(LinkServer.class);
 
+  private static final long BIND_INTERVAL_MS = 500;
+
+  /** How long a sender waits for queue space before its packet is dropped, in ms. */
+  private static final long QUEUE_TIMEOUT_MS = 1_000;
+
   private final List<InetSocketAddress> own;
   private final LinkDirectory directory;
   private final LinkFailures failures;
-  private final LinkFailureDetector detector;
-  private final PeriodicLinkChecker checker;
-
   private final LinkServers servers;
   private final Map<Address, LinkQueue[]> queues = new ConcurrentHashMap<>();
-  private volatile Set<Address> latest = Set.of();
 
-  /** Creates a transport for two or more addresses. The listener receives link state changes. */
-  RedundantTransport(
-      List<InetSocketAddress> own,
-      LinkDirectory directory,
-      LinkFailures failures,
-      long silenceMs,
-      Consumer<List<LinkFailureDetector.Link>> statusListener) {
+  /** The link on which each node's latest packet arrived. */
+  private final Map<Address, Integer> activeLinks = new ConcurrentHashMap<>();
+
+  private volatile Set<Address> latest = Set.of();
+  private Listener listener;
+
+  /** Observes the connections. Nodes are given by their {@link LinkDirectory#identity}. */
+  interface Listener {
+    void connected(Address identity, int link);
+
+    void dataReceived(Address identity, int link);
+  }
+
+  RedundantTransport(List<InetSocketAddress> own, LinkDirectory directory, LinkFailures failures) {
     this.own = List.copyOf(own);
     this.directory = directory;
     this.failures = failures;
-
-    this.detector = new LinkFailureDetector(silenceMs);
-    this.servers = new LinkServers(own, this::newServer, this::onConnectionClosed);
-    this.checker =
-        new PeriodicLinkChecker(detector, servers, this::updateWatchedMembers, statusListener);
+    this.servers = new LinkServers(own, this::newServer);
+    // LinkServers does the listening, but JGroups still requires a valid bind address.
+    setBindAddress(InetAddress.getLoopbackAddress()).setBindPort(own.get(0).getPort());
   }
 
-  /** Sets how long a link may be silent before it is considered down, in ms. */
-  void setSilence(long ms) {
+  /** Sets the listener, before the transport starts. */
+  void setListener(Listener listener) {
+    this.listener = listener;
+  }
 
-    checker.setSilence(ms);
+  int linkCount() {
+    return own.size();
   }
 
   @Override
@@ -74,8 +82,6 @@ class RedundantTransport extends BasicTCP {
   }
 
   private LinkServer newServer(int link) throws Exception {
-    Consumer<Address> onPacket =
-        from -> detector.recordArrival(from, link, PeriodicLinkChecker.nowMs());
     LinkServer server =
         new LinkServer(
             getThreadFactory(),
@@ -84,7 +90,7 @@ class RedundantTransport extends BasicTCP {
             own.get(link),
             identity(),
             directory,
-            onPacket);
+            this);
     server
         .peerAddressReadTimeout(peer_addr_read_timeout)
         .usePeerConnections(true)
@@ -101,7 +107,11 @@ class RedundantTransport extends BasicTCP {
   @Override
   protected void handleConnect() throws Exception {
     servers.start();
-    checker.start();
+    if (own.size() > 1) {
+      // The timer stops with the transport.
+      timer.scheduleWithFixedDelay(
+          servers::retryFailedBinds, BIND_INTERVAL_MS, BIND_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
     connected = true;
     super.handleConnect();
   }
@@ -120,7 +130,6 @@ class RedundantTransport extends BasicTCP {
   }
 
   private void closeLinks() {
-    checker.stop();
     servers.stop();
     queues.values().forEach(each -> List.of(each).forEach(LinkQueue::close));
     queues.clear();
@@ -153,18 +162,16 @@ class RedundantTransport extends BasicTCP {
     }
     byte[] packet = Arrays.copyOfRange(data, offset, offset + length);
     LinkQueue[] links = queues.computeIfAbsent(to, this::queuesTo);
-    boolean queued = false;
-    int best = -1;
+    int active = activeLinks.getOrDefault(to, 0);
+    boolean queued = true;
     for (int link = 0; link < links.length; link++) {
-      if (servers.canReach(to, link)) {
-        boolean isUp = detector.isUp(to, link);
-        best = best < 0 || isUp && !detector.isUp(to, best) ? link : best;
-        queued |= links[link].offer(packet) && isUp;
+      if (servers.canReach(to, link) && !links[link].offer(packet) && link == active) {
+        queued = false;
       }
     }
-    // If no working link accepted the packet, wait for queue space to slow the sender down.
-    if (!queued && best >= 0 && latest.contains(to)) {
-      links[best].offer(packet, detector.silenceMs());
+    // If the link that is known to work is full, wait for queue space to slow the sender down.
+    if (!queued && latest.contains(to)) {
+      links[active].offer(packet, QUEUE_TIMEOUT_MS);
     }
   }
 
@@ -184,19 +191,18 @@ class RedundantTransport extends BasicTCP {
     failures.record(to, link, () -> servers.send(link, to, packet));
   }
 
-  /** Suspects the node whose connection closed, unless it is still connected on another link. */
-  private void onConnectionClosed(int link, Connection connection) {
-    Address peer = connection.peerAddress();
-    Connection replacement = peer == null ? null : servers.connection(peer, link);
-    if (replacement != null && replacement != connection && replacement.isConnected()) {
-      return; // Both ends connected at the same time, and the duplicate was closed.
-    }
-    for (int other = 0; other < own.size(); other++) {
-      if (other != link && detector.isUp(peer, other) && servers.isConnected(peer, other)) {
-        return;
-      }
-    }
-    connectionClosed(connection);
+  /** Aborts the connection to a node on one link, so that the next packet opens a new one. */
+  void discard(Address identity, int link) {
+    servers.discard(identity, link);
+  }
+
+  void dataReceived(Address identity, int link) {
+    activeLinks.put(identity, link);
+    listener.dataReceived(identity, link);
+  }
+
+  void connected(Address identity, int link) {
+    listener.connected(identity, link);
   }
 
   @Override
@@ -204,7 +210,6 @@ class RedundantTransport extends BasicTCP {
     Set<Address> lost = new HashSet<>(latest);
     lost.removeAll(members);
     latest = Set.copyOf(members);
-    updateWatchedMembers();
     for (Address each : lost) {
       LinkQueue[] links = queues.remove(each);
       if (links != null) {
@@ -213,35 +218,6 @@ class RedundantTransport extends BasicTCP {
       // Close on another thread, because closing could block on a frozen node's full buffers.
       getThreadFactory().newThread(() -> servers.discard(each), "link-closing").start();
     }
-    checker.reportIfChanged();
-  }
-
-  /**
-   * Updates the members whose links are monitored. Called periodically, because a member's
-   * addresses may become known only after it has joined.
-   */
-  private void updateWatchedMembers() {
-    Map<Address, Integer> counts = new HashMap<>();
-    for (Address member : members()) {
-      Address known = getPhysicalAddressFromCache(member);
-      if (known != null && !known.equals(identity())) {
-        counts.put(known, linksTo(known));
-      }
-    }
-    detector.watch(counts, PeriodicLinkChecker.nowMs());
-  }
-
-  private List<Address> members() {
-    synchronized (members) {
-      return List.copyOf(members);
-    }
-  }
-
-  private int linksTo(Address member) {
-    return directory
-        .find(member)
-        .map(entry -> Math.min(entry.addresses().size(), own.size()))
-        .orElse(1);
   }
 
   @Override

@@ -54,6 +54,7 @@ class AdaptiveMergeTest {
   @TempDir Path dir;
 
   private final List<JChannel> nodes = new ArrayList<>();
+  private final TestStacks stacks = new TestStacks();
   private final AtomicInteger probes = new AtomicInteger();
   private final Gate newcomer = new Gate();
 
@@ -69,11 +70,6 @@ class AdaptiveMergeTest {
         probes.incrementAndGet();
       }
       return isolated ? null : down_prot.down(message);
-    }
-
-    @Override
-    public Object up(Event event) {
-      return isolated && event.getType() == Event.SUSPECT ? null : up_prot.up(event);
     }
 
     @Override
@@ -93,7 +89,7 @@ class AdaptiveMergeTest {
   void tearDown() {
     // A leaving member waits up to the loss detection time for the coordinator.
     nodes.forEach(node -> JGroupsStack.setLossDetection(node, LOSS_DETECTION_MS));
-    nodes.forEach(JChannel::close);
+    stacks.close();
   }
 
   @Test
@@ -167,6 +163,7 @@ class AdaptiveMergeTest {
         });
 
     assertEquals(3, connectedWhileOmitted.get(0));
+    JGroupsStack.setLossDetection(nodes.get(0), 3 * LOSS_DETECTION_MS);
     await("the end of the grace period", () -> grace.members().size() == 2);
     newcomer.isolated = false;
     await("the merge", () -> haveCommonView() && grace.members().size() == 3);
@@ -241,18 +238,17 @@ class AdaptiveMergeTest {
     }
     for (int i = 0; i < running; i++) {
       JChannel channel =
-          JGroupsStack.channel(
-              JGroupsStack.transport(addresses.get(i), new LinkFailures()),
+          stacks.channel(
+              "n" + i,
+              addresses.get(i),
               addresses.subList(0, configured),
               IntStream.range(0, configured).mapToObj(n -> "n" + n).collect(Collectors.toSet()),
-              new TlsSockets(key, (node, socket) -> socket.close()),
+              key,
               LOSS_DETECTION_MS);
-      String name = "n" + i;
       channel
           .getProtocolStack()
           .insertProtocol(
               i == 2 ? newcomer : new Gate(), ProtocolStack.Position.ABOVE, FanOut.class);
-      channel.addAddressGenerator(() -> NodeAddress.of(name, List.of()));
       nodes.add(channel);
       channel.connect("apart");
     }

@@ -107,16 +107,15 @@ class ExecutorChannelTest {
   void executorCannotJoinTheGroupOfTheMembers() throws Exception {
     Node a = start("a", members());
     List<InetSocketAddress> own = Addresses.ofNode("x", addresses.get(2));
-    TlsSockets sockets = new TlsSockets(keys.identity("x"), (node, socket) -> socket.close());
-    try (JChannel intruder =
-        JGroupsStack.channel(
-            JGroupsStack.transport(own.get(0), new LinkFailures()),
-            Addresses.ofNode("a", addresses.get(0)),
-            members().keySet(),
-            sockets,
-            LOSS_DETECTION_MS)) {
-      intruder.addAddressGenerator(() -> NodeAddress.of("x", own));
-
+    try (TestStacks stacks = new TestStacks()) {
+      JChannel intruder =
+          stacks.channel(
+              "x",
+              own.get(0),
+              Addresses.ofNode("a", addresses.get(0)),
+              members().keySet(),
+              keys.identity("x"),
+              LOSS_DETECTION_MS);
       intruder.connect("test");
 
       assertEquals(1, intruder.getView().size());
@@ -144,6 +143,7 @@ class ExecutorChannelTest {
     start("x", members());
     a.await("[a, x]");
 
+    a.channel().setLossDetection(2_000);
     keys.files("a").update(list -> list.revoke(key -> key.memberNumber() == EnrolledKey.EXECUTOR));
 
     a.await("[a]");

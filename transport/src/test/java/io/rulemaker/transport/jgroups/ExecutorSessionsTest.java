@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,18 +26,33 @@ import org.junit.jupiter.api.Timeout;
 class ExecutorSessionsTest {
   private static final List<String> ADDRESSES = List.of("10.0.0.1:7800", "10.0.1.1:7800");
 
-  private final End member = new End();
-  private final End executor = new End();
+  private final End member = new End(/* isMember= */ true);
+  private final End executor = new End(/* isMember= */ false);
 
   /** A node that records its views and frames. It detects failures only once it is started. */
   private static final class End implements ExecutorSession.Owner {
-    final ExecutorSessions sessions = new ExecutorSessions(this);
+    final AtomicLong clockMs = new AtomicLong();
+    final FailureDetector detector =
+        new FailureDetector(
+            1_000,
+            miss -> {},
+            () -> {},
+            clockMs::get,
+            task -> DaemonThread.begin(task, "callback"));
+    final ExecutorSessions sessions;
     final BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    volatile int lossDetectionMs = 600_000;
 
-    @Override
-    public int lossDetectionMs() {
-      return lossDetectionMs;
+    End(boolean isMember) {
+      sessions = new ExecutorSessions(this, detector, isMember);
+    }
+
+    /** Advances the detector's clock until it has lost the peer. */
+    void awaitLoss() throws InterruptedException {
+      String event;
+      while ((event = events.poll(1, TimeUnit.MILLISECONDS)) == null) {
+        clockMs.addAndGet(detector.check((node, destination, heartbeat) -> {}));
+      }
+      assertEquals("[]", event);
     }
 
     @Override
@@ -145,7 +162,7 @@ class ExecutorSessionsTest {
   void reportsRestartAsLeaveAndJoin() throws Exception {
     join();
 
-    connect(new End(), 0);
+    connect(new End(/* isMember= */ false), 0);
 
     member.expect("[]", "[x]");
   }
@@ -162,21 +179,17 @@ class ExecutorSessionsTest {
 
   @Test
   void losesSilentExecutor() throws Exception {
-    member.lossDetectionMs = 300;
     sendHeader(request("10.0.0.9:7800"), 0);
     member.expect("[x]");
 
-    member.sessions.start(/* onMember= */ true);
-
-    member.expect("[]");
+    member.awaitLoss();
   }
 
   @Test
   void executorThatMissesMemberResumesWithoutBeingLost() throws Exception {
     Connection first = join();
-    executor.sessions.start(/* onMember= */ false);
     first.close();
-    executor.expect("[]");
+    executor.awaitLoss();
 
     member.sessions.send("x", "action".getBytes(UTF_8));
     connect(executor, 0);
@@ -188,9 +201,8 @@ class ExecutorSessionsTest {
   @Test
   void executorLearnsThatMemberHasLostIt() throws Exception {
     Connection first = join();
-    member.sessions.start(/* onMember= */ true);
     first.close();
-    member.expect("[]");
+    member.awaitLoss();
 
     connect(executor, 0);
 

@@ -50,6 +50,22 @@ class FrameTest {
     assertThrows(UnsupportedFormatException.class, () -> Frame.read(newer));
   }
 
+  @Test
+  void readsAndWritesGoldenHeartbeat() throws Exception {
+    GoldenFile golden = new GoldenFile("heartbeat.hex");
+    Heartbeat request = new Heartbeat(42, 1, /* response= */ false, 1_000);
+    MessageAuthenticator sender = authenticator("a");
+    MessageAuthenticator receiver = authenticator("b");
+    golden.assertMatches(request.datagram(sender, "b").orElseThrow());
+
+    ByteBuffer in = ByteBuffer.wrap(golden.bytes());
+    assertEquals(request, Heartbeat.read(in).orElseThrow());
+    byte[] tag = Bytes.rest(in);
+    assertTrue(request.isAuthentic(receiver, "a", tag));
+    assertFalse(request.toResponse().isAuthentic(receiver, "a", tag), "changed into a response");
+    assertFalse(request.isAuthentic(sender, "b", tag), "reflected to its sender");
+  }
+
   private MessageAuthenticator authenticator(String node) throws Exception {
     return new MessageAuthenticator(TestKeys.golden(node, directory));
   }

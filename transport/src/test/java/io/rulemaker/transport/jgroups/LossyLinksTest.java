@@ -22,7 +22,6 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
-import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,17 +44,17 @@ class LossyLinksTest {
 
   @TempDir Path dir;
 
+  private final TestStacks stacks = new TestStacks();
   private final List<Node> nodes = new ArrayList<>();
 
   /** A node whose outgoing links can be cut or made to drop packets. */
-  private static final class Node implements Receiver {
+  private final class Node implements Receiver {
     final List<String> received = new CopyOnWriteArrayList<>();
     final List<View> views = new CopyOnWriteArrayList<>();
     private final Random random;
     private final boolean[] cut = new boolean[2];
     volatile int dropPercent;
-    volatile List<LinkFailureDetector.Link> links = List.of();
-    final InetSocketAddress address;
+    final FailureDetector detector;
     final JChannel channel;
 
     Node(int number, List<List<InetSocketAddress>> addresses, NodeIdentity key, long seed)
@@ -70,14 +69,9 @@ class LossyLinksTest {
         members.add("n" + i);
       }
       List<InetSocketAddress> own = addresses.get(number);
-      address = own.get(0);
+      detector = stacks.detector(LOSS_DETECTION_MS);
       RedundantTransport transport =
-          new RedundantTransport(
-              own,
-              directory,
-              new LinkFailures(),
-              JGroupsStack.silenceMs(LOSS_DETECTION_MS),
-              now -> links = now) {
+          new RedundantTransport(own, directory, new LinkFailures()) {
             @Override
             void transmit(int link, Address to, byte[] packet) throws Exception {
               if (!isLost(link)) {
@@ -85,14 +79,13 @@ class LossyLinksTest {
               }
             }
           };
-      transport.setBindAddress(own.get(0).getAddress()).setBindPort(own.get(0).getPort());
       channel =
           JGroupsStack.channel(
               transport,
               firsts,
               members,
               new TlsSockets(key, (executor, socket) -> socket.close()),
-              LOSS_DETECTION_MS);
+              detector);
       channel.addAddressGenerator(() -> NodeAddress.of("n" + number, own));
       channel.setReceiver(this);
       channel.connect("lossy");
@@ -134,6 +127,7 @@ class LossyLinksTest {
   @AfterEach
   void tearDown() {
     nodes.forEach(node -> node.channel.close());
+    stacks.close();
   }
 
   private void start(long seed) throws Exception {
@@ -222,9 +216,8 @@ class LossyLinksTest {
    * that is unknown.
    */
   private int isUp(int node, int other, int link) {
-    Address peer = new IpAddress(nodes.get(other).address);
-    return nodes.get(node).links.stream()
-        .filter(each -> each.member().equals(peer) && each.number() == link)
+    return nodes.get(node).detector.links().stream()
+        .filter(each -> each.node().equals("n" + other) && each.number() == link)
         .mapToInt(each -> each.up() ? 1 : 0)
         .findFirst()
         .orElse(-1);

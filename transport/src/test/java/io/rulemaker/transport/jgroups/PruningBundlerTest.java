@@ -17,7 +17,8 @@ class PruningBundlerTest {
 
   @Test
   void stopsSenderThreadsOfNodesThatAreNotInView() throws Exception {
-    try (JChannel channel = SingleChannel.connect(dir, "pruning", 1_000)) {
+    try (TestStacks stacks = new TestStacks();
+        JChannel channel = stacks.connectSingle(dir, "pruning", 1_000)) {
       var bundler = (PerDestinationBundler) channel.getProtocolStack().getTransport().getBundler();
       bundler.removeDelay(10);
       bundler.send(new EmptyMessage(null));

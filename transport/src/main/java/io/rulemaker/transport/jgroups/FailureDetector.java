@@ -1,0 +1,466 @@
+package io.rulemaker.transport.jgroups;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.NearMiss;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.scheduler.config.LossDetection;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides that a member or executor is lost, and that a link is down or needs a new connection.
+ *
+ * <p>A peer is lost after the loss detection time without a sign of life: a TCP message, or the
+ * response to a UDP heartbeat. Datagrams have no retransmission backoff, so they show at once that
+ * a disturbance has ended. The state of a connection is never evidence. Each node requests the
+ * heartbeats that it needs, so nodes can use different timeouts.
+ *
+ * <p>Times are on a clock that stops while this process is stalled, so that a paused node does not
+ * blame its peers. Thread-safe.
+ */
+final class FailureDetector {
+  private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
+
+  /**
+   * The number of heartbeats in the part of the timeout that a tolerated disturbance leaves. The
+   * observed silence exceeds the disturbance by up to two intervals.
+   */
+  private static final int HEARTBEATS_PER_MARGIN = 4;
+
+  /** The bounds of the silence after which a connection is replaced, in ms. */
+  private static final long MIN_STALL_MS = 1_000;
+
+  private static final long MAX_STALL_MS = 2_000;
+
+  /** How long an intact connection may take to deliver data after a pause of the peer, in ms. */
+  private static final long RESUME_MS = 200;
+
+  /** How long only TCP must work on a link before UDP is considered blocked, in ms. */
+  private static final long UDP_BLOCKED_MS = 5_000;
+
+  /** One running instance of another node. */
+  interface Peer {
+    /** Requests a heartbeat on all TCP connections, without blocking. */
+    void requestHeartbeat();
+
+    /** Aborts the connection on a link, so that a new one is opened. */
+    void reconnect(int link);
+
+    /** Called repeatedly while the peer is lost. */
+    void lost();
+  }
+
+  /** Sends UDP heartbeats without blocking. */
+  interface Datagrams {
+    void send(String node, InetSocketAddress destination, Heartbeat heartbeat);
+  }
+
+  private final LongSupplier clockMs;
+  private final Executor callbacks;
+  private final Consumer<NearMiss> nearMissListener;
+  private final Runnable linkListener;
+  private final List<Watch> watches = new CopyOnWriteArrayList<>();
+  private volatile LossDetection timeout;
+  private volatile Runnable wakeUp = () -> {};
+
+  private final long originMs;
+  private long stalledMs;
+  private long nextRoundMs;
+  private long nextCheckMs;
+  private boolean linksChanged;
+
+  /** Creates a detector. Its callbacks run on other threads, because they can block. */
+  FailureDetector(int lossDetectionMs, Consumer<NearMiss> nearMissListener, Runnable linkListener) {
+    this(
+        lossDetectionMs,
+        nearMissListener,
+        linkListener,
+        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+        Executors.newCachedThreadPool(task -> new DaemonThread(task, "failure-detector")));
+  }
+
+  FailureDetector(
+      int lossDetectionMs,
+      Consumer<NearMiss> nearMissListener,
+      Runnable linkListener,
+      LongSupplier clockMs,
+      Executor callbacks) {
+    this.timeout = new LossDetection(lossDetectionMs);
+    this.nearMissListener = nearMissListener;
+    this.linkListener = linkListener;
+    this.clockMs = clockMs;
+    this.callbacks = callbacks;
+    this.originMs = clockMs.getAsLong();
+  }
+
+  LossDetection timeout() {
+    return timeout;
+  }
+
+  /** Sets the action that causes an early call of {@link #check}. */
+  void setWakeUp(Runnable action) {
+    wakeUp = action;
+  }
+
+  synchronized void setLossDetection(int ms) {
+    long nowMs = nowMs();
+    if (ms < timeout.ms()) {
+      // The silences so far result from the heartbeat intervals of the longer timeout.
+      watches.forEach(watch -> watch.restart(nowMs));
+      nextRoundMs = nowMs + 1;
+      nextCheckMs = nextRoundMs;
+      wakeUp.run();
+    }
+    timeout = new LossDetection(ms);
+  }
+
+  private long marginMs() {
+    return timeout.ms() - timeout.toleratedMs();
+  }
+
+  private long intervalMs() {
+    return marginMs() / HEARTBEATS_PER_MARGIN;
+  }
+
+  private long stallMs() {
+    return Math.max(MIN_STALL_MS, Math.min(MAX_STALL_MS, timeout.leaseMs()));
+  }
+
+  /** Reads the clock. If a check is overdue by more than an interval, this process was stalled. */
+  private long nowMs() {
+    long nowMs = clockMs.getAsLong() - originMs - stalledMs;
+    if (nowMs - nextCheckMs <= intervalMs()) {
+      return nowMs;
+    }
+    stalledMs += nowMs - nextCheckMs;
+    return nextCheckMs;
+  }
+
+  /**
+   * Starts to watch a peer.
+   *
+   * @param pairId see {@link Heartbeat}
+   * @param addresses the peer's address on each link that both nodes have, for display
+   */
+  synchronized Watch watch(String node, long pairId, List<String> addresses, Peer peer) {
+    Watch watch = new Watch(node, pairId, addresses, peer);
+    watches.add(watch);
+    linksChanged = true;
+    return watch;
+  }
+
+  /** Does the work that is due, and returns the time until the next call, in ms. */
+  long check(Datagrams out) {
+    List<Runnable> sends = new ArrayList<>();
+    long delayMs;
+    synchronized (this) {
+      long nowMs = nowMs();
+      if (nowMs >= nextRoundMs) {
+        nextRoundMs = nowMs + intervalMs();
+        watches.forEach(watch -> watch.probe(nowMs, out, sends));
+      }
+      if (nowMs >= nextCheckMs) {
+        nextCheckMs = nextRoundMs;
+        watches.forEach(watch -> watch.checkDeadline(nowMs));
+      }
+      if (linksChanged) {
+        linksChanged = false;
+        callbacks.execute(linkListener);
+      }
+      delayMs = nextCheckMs - nowMs;
+    }
+    sends.forEach(Runnable::run);
+    return delayMs;
+  }
+
+  /** Handles a datagram. The predicate tests whether a given node has written it. */
+  void receive(
+      Heartbeat heartbeat, InetSocketAddress source, Predicate<String> isFrom, Datagrams out) {
+    for (Watch watch : watches) {
+      if (watch.pairId == heartbeat.pairId()
+          && heartbeat.link() < watch.links.size()
+          && isFrom.test(watch.node)) {
+        if (heartbeat.response()) {
+          watch.acceptResponse(heartbeat);
+        } else if (watch.acceptRequest(heartbeat, source)) {
+          out.send(watch.node, source, heartbeat.toResponse());
+        }
+      }
+    }
+  }
+
+  /** Returns the state of the links to the peers that have several. */
+  synchronized List<PeerLink> links() {
+    return watches.stream()
+        .filter(watch -> watch.links.size() > 1)
+        .flatMap(watch -> watch.links.stream().map(link -> link.state))
+        .toList();
+  }
+
+  /** What has been received from one peer on one link. */
+  private static final class Link {
+    PeerLink state;
+    InetSocketAddress destination;
+    boolean destinationIsFixed;
+    long lastRequestStampMs = -1;
+    long lastResponseStampMs = -1;
+    long lastUdpMs;
+    long lastTcpMs;
+    long onlyTcpMs;
+    long keepConnectionUntilMs;
+
+    Link(PeerLink state) {
+      this.state = state;
+    }
+
+    long lastArrivalMs() {
+      return Math.max(lastUdpMs, lastTcpMs);
+    }
+
+    boolean lacksUdp() {
+      return lastResponseStampMs < 0 || onlyTcpMs >= UDP_BLOCKED_MS;
+    }
+  }
+
+  /** Receives the signs of life of one peer. */
+  final class Watch {
+    private final String node;
+    private final long pairId;
+    private final Peer peer;
+    private final List<Link> links;
+    private boolean heard;
+    private long lastSignMs;
+    private long stalledAtLastSignMs;
+    private long lastMessageMs;
+    private long nextTcpRequestMs;
+
+    private Watch(String node, long pairId, List<String> addresses, Peer peer) {
+      this.node = node;
+      this.pairId = pairId;
+      this.peer = peer;
+      long sinceMs = System.currentTimeMillis();
+      this.links =
+          IntStream.range(0, addresses.size())
+              .mapToObj(i -> new Link(new PeerLink(node, i, addresses.get(i), true, sinceMs)))
+              .toList();
+      restart(nowMs());
+    }
+
+    private void restart(long nowMs) {
+      lastSignMs = nowMs;
+      stalledAtLastSignMs = stalledMs;
+      lastMessageMs = nowMs;
+      nextTcpRequestMs = nowMs;
+      for (Link link : links) {
+        if (link.state.up()) {
+          link.lastUdpMs = nowMs;
+          link.lastTcpMs = nowMs;
+        }
+      }
+    }
+
+    /** Sets the peer's UDP address on a link. By default, it is the source of its requests. */
+    void setDestination(int link, InetSocketAddress destination) {
+      synchronized (FailureDetector.this) {
+        links.get(link).destination = destination;
+        links.get(link).destinationIsFixed = true;
+      }
+    }
+
+    /** Records that this instance of the peer has sent something over TCP. */
+    void messageReceived() {
+      synchronized (FailureDetector.this) {
+        lastMessageMs = nowMs();
+        signOfLife(lastMessageMs);
+      }
+    }
+
+    /** Records that the connection on a link works. Another instance may be using it. */
+    void dataReceived(int link) {
+      synchronized (FailureDetector.this) {
+        if (link < links.size()) {
+          links.get(link).lastTcpMs = nowMs();
+        }
+      }
+    }
+
+    /** Gives a new connection time to deliver data. */
+    void connected(int link) {
+      synchronized (FailureDetector.this) {
+        if (link < links.size()) {
+          links.get(link).keepConnectionUntilMs = nowMs() + stallMs();
+        }
+      }
+    }
+
+    /**
+     * Records a message from another instance of the same node. If this instance has missed several
+     * heartbeats, the node has restarted; otherwise, the message is a late one from a predecessor.
+     */
+    void otherInstanceSeen() {
+      synchronized (FailureDetector.this) {
+        if (nowMs() - lastSignMs >= marginMs()) {
+          lastSignMs = Math.min(lastSignMs, nowMs() - timeout.ms());
+          callbacks.execute(peer::lost);
+        }
+      }
+    }
+
+    boolean isLost() {
+      synchronized (FailureDetector.this) {
+        return nowMs() >= deadlineMs();
+      }
+    }
+
+    void close() {
+      synchronized (FailureDetector.this) {
+        linksChanged |= watches.remove(this);
+      }
+    }
+
+    /** A peer that only answers datagrams cannot take part in the cluster. */
+    private long deadlineMs() {
+      return Math.min(lastSignMs + timeout.ms(), lastMessageMs + timeout.responseTimeoutMs());
+    }
+
+    private void checkDeadline(long nowMs) {
+      if (nowMs >= deadlineMs()) {
+        callbacks.execute(peer::lost);
+      } else {
+        nextCheckMs = Math.min(nextCheckMs, deadlineMs());
+      }
+    }
+
+    private void signOfLife(long nowMs) {
+      long localStallMs = stalledMs - stalledAtLastSignMs;
+      long silentMs = nowMs - lastSignMs + localStallMs;
+      if (heard && silentMs > timeout.ms() / 2 && nowMs < deadlineMs()) {
+        NearMiss miss = new NearMiss(node, silentMs, localStallMs);
+        callbacks.execute(() -> nearMissListener.accept(miss));
+      }
+      heard = true;
+      lastSignMs = nowMs;
+      stalledAtLastSignMs = stalledMs;
+    }
+
+    /** Returns whether a request is new. It is no sign of life: the peer may not hear this node. */
+    private boolean acceptRequest(Heartbeat request, InetSocketAddress source) {
+      synchronized (FailureDetector.this) {
+        Link link = links.get(request.link());
+        if (request.stampMs() <= link.lastRequestStampMs) {
+          return false;
+        }
+        link.lastRequestStampMs = request.stampMs();
+        if (!link.destinationIsFixed) {
+          link.destination = source;
+        }
+        return true;
+      }
+    }
+
+    private void acceptResponse(Heartbeat response) {
+      synchronized (FailureDetector.this) {
+        Link link = links.get(response.link());
+        long nowMs = nowMs();
+        long stampMs = response.stampMs();
+        if (stampMs <= link.lastResponseStampMs || nowMs - stampMs >= timeout.ms()) {
+          return;
+        }
+        if (!isUdpFlowing(link, nowMs)) {
+          link.keepConnectionUntilMs = Math.max(link.keepConnectionUntilMs, nowMs + RESUME_MS);
+        }
+        link.lastResponseStampMs = stampMs;
+        link.lastUdpMs = nowMs;
+        link.onlyTcpMs = 0;
+        signOfLife(nowMs);
+      }
+    }
+
+    private boolean isUdpFlowing(Link link, long nowMs) {
+      return !link.lacksUdp() && nowMs - link.lastUdpMs < 2 * intervalMs();
+    }
+
+    private void probe(long nowMs, Datagrams out, List<Runnable> sends) {
+      for (Link link : links) {
+        InetSocketAddress destination = link.destination;
+        if (destination != null) {
+          Heartbeat request = new Heartbeat(pairId, link.state.number(), false, nowMs);
+          sends.add(() -> out.send(node, destination, request));
+        }
+        checkUdp(link, nowMs);
+        checkConnection(link, nowMs);
+        updateState(link);
+      }
+      // TCP heartbeats reveal a stalled connection, and replace datagrams that do not arrive.
+      long idleMs = Math.min(timeout.leaseMs(), MAX_STALL_MS) / 2;
+      boolean idle =
+          nowMs - lastMessageMs >= idleMs
+              || links.stream().anyMatch(link -> nowMs - link.lastTcpMs >= idleMs);
+      if ((idle && nowMs >= nextTcpRequestMs)
+          || links.stream().noneMatch(link -> isUdpFlowing(link, nowMs))) {
+        nextTcpRequestMs = nowMs + idleMs / 2;
+        sends.add(peer::requestHeartbeat);
+      }
+    }
+
+    private void checkUdp(Link link, long nowMs) {
+      if (link.onlyTcpMs < UDP_BLOCKED_MS && nowMs - link.lastTcpMs < stallMs()) {
+        link.onlyTcpMs += intervalMs();
+        if (link.onlyTcpMs >= UDP_BLOCKED_MS) {
+          String address = link.state.address();
+          callbacks.execute(
+              () ->
+                  LOG.warn(
+                      "Node '{}' ({}) answers over TCP but not over UDP, so a brief network outage"
+                          + " can cause a failover; open the members' cluster port for UDP too",
+                      node,
+                      address));
+        }
+      }
+    }
+
+    /**
+     * Replaces a silent connection, whose next retransmission may be far away. While datagrams show
+     * that the peer is unreachable or paused, a new connection would be no better.
+     */
+    private void checkConnection(Link link, long nowMs) {
+      long silentMs = nowMs - link.lastTcpMs;
+      if (silentMs >= stallMs()
+          && nowMs >= link.keepConnectionUntilMs
+          && (isUdpFlowing(link, nowMs)
+              || link.lacksUdp()
+              || nowMs - link.lastArrivalMs() >= timeout.ms())) {
+        link.keepConnectionUntilMs = nowMs + stallMs();
+        int number = link.state.number();
+        callbacks.execute(() -> peer.reconnect(number));
+      }
+    }
+
+    /** A link is down if it would lose the peer, measured against the peer's other links. */
+    private void updateState(Link link) {
+      boolean up =
+          links.stream()
+              .allMatch(
+                  other ->
+                      other.lastArrivalMs() - link.lastArrivalMs() < timeout.ms()
+                          && other.lastTcpMs - link.lastTcpMs < timeout.responseTimeoutMs());
+      PeerLink old = link.state;
+      if (up != old.up()) {
+        link.state =
+            new PeerLink(node, old.number(), old.address(), up, System.currentTimeMillis());
+        linksChanged = true;
+      }
+    }
+  }
+}

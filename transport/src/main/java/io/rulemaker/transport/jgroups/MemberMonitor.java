@@ -1,0 +1,185 @@
+package io.rulemaker.transport.jgroups;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jgroups.Address;
+import org.jgroups.BytesMessage;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.FailureDetection.HeartbeatHeader;
+import org.jgroups.stack.Protocol;
+import org.jgroups.util.MessageBatch;
+import org.jgroups.util.UUID;
+
+/** Lets the {@link FailureDetector} watch the members of the view, and excludes the lost ones. */
+final class MemberMonitor extends Protocol implements RedundantTransport.Listener {
+  private static final byte[] REQUEST = {1};
+  private static final byte[] RESPONSE = {};
+
+  final FailureDetector detector;
+  private final RedundantTransport transport;
+  private final MergeGrace grace;
+  private final Map<Address, Member> members = new ConcurrentHashMap<>();
+  private volatile List<Address> view = List.of();
+
+  MemberMonitor(FailureDetector detector, RedundantTransport transport, MergeGrace grace) {
+    this.detector = detector;
+    this.transport = transport;
+    this.grace = grace;
+    // JGroups looks up message headers by protocol ID.
+    setId(ClassConfigurator.getProtocolId(FD_ALL3.class));
+    transport.setListener(this);
+  }
+
+  private final class Member implements FailureDetector.Peer {
+    private final Address address;
+    private final String name;
+    private final Address identity;
+    private final FailureDetector.Watch watch;
+
+    Member(Address address) {
+      this.address = address;
+      this.name = NodeAddress.name(address);
+      List<InetSocketAddress> links =
+          NodeAddress.addresses(address).stream().limit(transport.linkCount()).toList();
+      this.identity = links.isEmpty() ? address : LinkDirectory.identity(links);
+      long pairId = instanceId(address) ^ instanceId(local_addr);
+      this.watch = detector.watch(name, pairId, links.stream().map(Addresses::text).toList(), this);
+      for (int link = 0; link < links.size(); link++) {
+        watch.setDestination(link, links.get(link));
+      }
+    }
+
+    @Override
+    public void requestHeartbeat() {
+      sendHeartbeat(address, REQUEST);
+    }
+
+    @Override
+    public void reconnect(int link) {
+      transport.discard(identity, link);
+      requestHeartbeat();
+    }
+
+    @Override
+    public void lost() {
+      excludeLostMembers();
+    }
+  }
+
+  private static long instanceId(Address address) {
+    return ((UUID) address).getLeastSignificantBits();
+  }
+
+  /** Only the first member of the remaining view excludes others, as its (new) coordinator. */
+  private void excludeLostMembers() {
+    List<Address> current = view;
+    List<Address> lost = current.stream().filter(this::isLost).toList();
+    grace.expire(lost);
+    if (!lost.isEmpty()
+        && current.stream().takeWhile(it -> !it.equals(local_addr)).allMatch(lost::contains)) {
+      up_prot.up(new Event(Event.SUSPECT, lost));
+    }
+  }
+
+  private boolean isLost(Address address) {
+    Member member = members.get(address);
+    return member != null && member.watch.isLost();
+  }
+
+  @Override
+  public Object down(Event event) {
+    Object result = down_prot.down(event);
+    if (event.getType() == Event.VIEW_CHANGE) {
+      watchOnly(event.<View>getArg().getMembers());
+    }
+    return result;
+  }
+
+  @Override
+  public void stop() {
+    watchOnly(List.of());
+  }
+
+  private synchronized void watchOnly(List<Address> current) {
+    view = List.copyOf(current);
+    for (Address known : Set.copyOf(members.keySet())) {
+      if (!current.contains(known)) {
+        members.remove(known).watch.close();
+      }
+    }
+    current.stream()
+        .filter(address -> !address.equals(local_addr))
+        .forEach(address -> members.computeIfAbsent(address, Member::new));
+  }
+
+  @Override
+  public void dataReceived(Address identity, int link) {
+    for (Member member : members.values()) {
+      if (member.identity.equals(identity)) {
+        member.watch.dataReceived(link);
+      }
+    }
+  }
+
+  @Override
+  public void connected(Address identity, int link) {
+    for (Member member : members.values()) {
+      if (member.identity.equals(identity)) {
+        member.watch.connected(link);
+      }
+    }
+  }
+
+  @Override
+  public Object up(Message message) {
+    recordSender(message.getSrc());
+    return consumeHeartbeat(message) ? null : up_prot.up(message);
+  }
+
+  @Override
+  public void up(MessageBatch batch) {
+    recordSender(batch.sender());
+    batch.removeIf(this::consumeHeartbeat, /* match_all= */ true);
+    if (!batch.isEmpty()) {
+      up_prot.up(batch);
+    }
+  }
+
+  private void recordSender(Address sender) {
+    String name = NodeAddress.name(sender);
+    for (Member member : members.values()) {
+      if (member.address.equals(sender)) {
+        member.watch.messageReceived();
+      } else if (member.name.equals(name)) {
+        // A restarted coordinator cannot join until its previous instance is excluded.
+        member.watch.otherInstanceSeen();
+      }
+    }
+  }
+
+  private boolean consumeHeartbeat(Message message) {
+    if (message.getHeader(id) == null) {
+      return false;
+    }
+    // A member that was excluded gets no response, and so learns that its view is outdated.
+    if (message.getLength() > 0 && members.containsKey(message.getSrc())) {
+      sendHeartbeat(message.getSrc(), RESPONSE);
+    }
+    return true;
+  }
+
+  private void sendHeartbeat(Address member, byte[] kind) {
+    down_prot.down(
+        new BytesMessage(member, kind)
+            .setFlag(Message.Flag.OOB)
+            .setFlag(Message.TransientFlag.DONT_BLOCK)
+            .putHeader(id, new HeartbeatHeader()));
+  }
+}
