@@ -63,6 +63,7 @@ class ArchitectureTest {
           "Console",
           "RunningAgents",
           "SbdGuard",
+          "ServiceLog",
           "StartedFiles",
           "UnitOverride",
           "WatchdogStateFile",

@@ -1,7 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.cib.value.Dates;
-import io.rulemaker.controller.report.NearMissSummary;
+import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.membership.Reply;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.report.NearMissSummary;
+import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;

@@ -2,7 +2,7 @@ package io.rulemaker.node.diagnostics;
 
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.NearMiss;
-import io.rulemaker.controller.report.NearMissSummary;
+import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;

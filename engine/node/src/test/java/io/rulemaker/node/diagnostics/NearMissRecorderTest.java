@@ -3,7 +3,7 @@ package io.rulemaker.node.diagnostics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.controller.port.NearMiss;
-import io.rulemaker.controller.report.NearMissSummary;
+import io.rulemaker.controller.port.NearMissSummary;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.NearMiss;
-import io.rulemaker.controller.report.NearMissSummary;
+import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;

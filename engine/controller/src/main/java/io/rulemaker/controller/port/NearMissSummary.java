@@ -1,6 +1,5 @@
-package io.rulemaker.controller.report;
+package io.rulemaker.controller.port;
 
-import io.rulemaker.controller.port.NearMiss;
 import java.util.Objects;
 
 /**
