@@ -311,7 +311,7 @@ final class FailureDetector {
     void otherInstanceSeen() {
       synchronized (FailureDetector.this) {
         if (nowMs() - lastSignMs >= marginMs()) {
-          lastSignMs = Math.min(lastSignMs, nowMs() - timeout.ms());
+          lastSignMs = Math.min(lastSignMs, nowMs() - timeout.ms() - intervalMs());
           callbacks.execute(peer::lost);
         }
       }
@@ -329,9 +329,14 @@ final class FailureDetector {
       }
     }
 
-    /** A peer that only answers datagrams cannot take part in the cluster. */
+    /**
+     * The timeout counts from the first missed heartbeat, which leaves the whole margin for address
+     * resolution, whose retries are 1 s apart. A peer that only answers datagrams cannot take part
+     * in the cluster.
+     */
     private long deadlineMs() {
-      return Math.min(lastSignMs + timeout.ms(), lastMessageMs + timeout.responseTimeoutMs());
+      long silentSinceMs = lastSignMs + intervalMs();
+      return Math.min(silentSinceMs + timeout.ms(), lastMessageMs + timeout.responseTimeoutMs());
     }
 
     private void checkDeadline(long nowMs) {

@@ -93,6 +93,11 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
     lostMs = lostMs < 0 ? nowMs : lostMs;
   }
 
+  /** Returns the time from the last answer to the loss: one heartbeat interval and the timeout. */
+  private static long detectionMs(int timeoutMs) {
+    return (timeoutMs - new LossDetection(timeoutMs).toleratedMs()) / 4 + timeoutMs;
+  }
+
   private void assertNotLost() {
     assertEquals(-1, lostMs, "the time at which the peer was lost");
   }
@@ -103,12 +108,12 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
 
   @ParameterizedTest
   @ValueSource(ints = {300, 1_000, 2_999, 7_000, 60_000})
-  void losesPeerExactlyOneTimeoutAfterItsLastSignOfLife(int timeoutMs) {
+  void losesPeerExactlyOneTimeoutAfterItsFirstMissedHeartbeat(int timeoutMs) {
     start(timeoutMs, 1);
     setLink(0, false);
     run(2L * timeoutMs);
 
-    assertEquals(lastAnswerMs + timeoutMs, lostMs);
+    assertEquals(lastAnswerMs + detectionMs(timeoutMs), lostMs);
     setLink(0, true);
     run(timeoutMs);
     assertEquals(List.of(), misses, "a loss is no near miss");
@@ -237,7 +242,7 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
       receive(new Heartbeat(PAIR, 0, /* response= */ false, i));
     }
 
-    assertEquals(lastAnswerMs + 7_000, lostMs);
+    assertEquals(lastAnswerMs + detectionMs(7_000), lostMs);
   }
 
   @Test
@@ -283,7 +288,7 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
 
     setLink(0, false);
     run(1_000);
-    assertEquals(lastAnswerMs + 300, lostMs);
+    assertEquals(lastAnswerMs + detectionMs(300), lostMs);
   }
 
   @Test
