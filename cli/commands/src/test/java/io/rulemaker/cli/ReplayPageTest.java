@@ -56,7 +56,7 @@ class ReplayPageTest {
   @Test
   void rendersReplayAsStandalonePage() throws Exception {
     openReplay(Path.of("../../scenarios/apache-vip/power-off.yaml"), 0);
-    browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
+    browser.await("document.querySelector('.lanes .gap')?.innerText === '8.0 s'");
   }
 
   @Test

@@ -126,6 +126,8 @@ class RecordedSimulationTest {
     }
 
     void simulate() {
+      // With the default, most faults would be too brief to cause a decision.
+      cluster.machines().forEach(machine -> machine.setLocalLossDetection(1_000));
       cluster.machines().forEach(cluster::boot);
       cluster.time().after(random.between(0, 30_000), this::ask);
       cluster.pass(25_000);

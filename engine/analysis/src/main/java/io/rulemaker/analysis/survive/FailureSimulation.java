@@ -111,7 +111,7 @@ final class FailureSimulation implements SimulationListener {
   public void decided(Decision decision) {
     listener.accept(decision);
     TransitionGraph possible = withoutImpossibleFencing(decision);
-    Map<Integer, Span> spans = schedule(possible);
+    Map<Integer, Span> spans = schedule(possible, decision.cluster().dc());
     executable = untilFailure(possible, spans);
     TransitionRun.walk(
         executable,
@@ -128,7 +128,7 @@ final class FailureSimulation implements SimulationListener {
   }
 
   /** Returns when each action would run if none failed, by action ID. */
-  private Map<Integer, Span> schedule(TransitionGraph graph) {
+  private Map<Integer, Span> schedule(TransitionGraph graph, Node leader) {
     Map<Integer, List<ActionHead>> inputs = new HashMap<>();
     graph.synapses().forEach(synapse -> inputs.put(synapse.action().id(), synapse.inputs()));
     Map<Integer, Span> spans = new HashMap<>();
@@ -139,10 +139,22 @@ final class FailureSimulation implements SimulationListener {
               inputs.get(action.id()).stream()
                   .mapToDouble(input -> spans.get(input.id()).end())
                   .reduce(clock, Math::max);
-          spans.put(action.id(), new Span(begin, begin + durations.of(action, failure)));
+          double end = begin + durations.of(action, failure) + handoverSeconds(action, leader);
+          spans.put(action.id(), new Span(begin, end));
           return true;
         });
     return spans;
+  }
+
+  /** Returns how long the members take to notice that an action has fenced their live leader. */
+  private double handoverSeconds(GraphAction action, Node leader) {
+    boolean fencesLeader =
+        action.isFencing()
+            && !"on".equals(action.meta().get("stonith_action"))
+            && leader != null
+            && leader.name.equals(action.node())
+            && !failure.nodes().contains(action.node());
+    return fencesLeader ? durations.detectionSeconds() : 0;
   }
 
   @Override
