@@ -333,7 +333,11 @@ public final class Replay {
         report(number, Check.failed(step.line(), expected, violation));
       }
     }
-    Set<String> fenced = cluster.virtual().fencer().drainFencedNodes();
+    Set<String> fenced = new TreeSet<>(cluster.virtual().fencer().drainFencedNodes());
+    // Watchdog fencing calls no device, and a leader that fences itself reports no result.
+    log.actions().stream()
+        .filter(action -> action.ok() && action.task().equals("fence"))
+        .forEach(action -> fenced.add(action.node()));
     ExpectationChecker checker =
         new ExpectationChecker(actualState(), view, cluster.cib(), log, fenced, cluster.quorate());
     for (Expectation expectation : step.expected()) {

@@ -238,6 +238,8 @@ record StepRunner(
       if (action.type() == DisturbanceType.BLACKOUT) {
         network.isolate(machine.name());
         end = () -> network.reconnect(machine.name());
+      } else if (!machine.service().responds()) {
+        continue; // It is frozen already, and stays so until it is thawed.
       } else {
         machine.freeze(true, action.type() == DisturbanceType.PAUSE);
         end = () -> machine.freeze(false, true);

@@ -68,7 +68,14 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Starts feeding the machine's watchdog, which is armed when the first view arrives. */
   void startWatchdog() {
     feeder = machine.watchdog().newFeeder(actions.runner()::isIdle);
+    configureWatchdog(machine.disk().durable());
     process.runWhenIdle(this::tickWatchdogRepeatedly);
+  }
+
+  private void configureWatchdog(MemberDocument document) {
+    if (feeder != null && document != null && document.cib() != null) {
+      feeder.request(machine.watchdog().requestedMs(document.cib(), machine.wallMs() / 1000));
+    }
   }
 
   private void tickWatchdogRepeatedly() {
@@ -309,6 +316,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   private void store(long writeId, MemberDocument document) {
     actions.setConfiguration(document.cib());
+    configureWatchdog(document);
     Consumer<String> whenDone =
         problem ->
             take(

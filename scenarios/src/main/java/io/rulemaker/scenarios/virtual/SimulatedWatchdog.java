@@ -1,9 +1,12 @@
 package io.rulemaker.scenarios.virtual;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.watchdog.WatchdogDevice;
 import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.fencing.watchdog.WatchdogState;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -43,6 +46,13 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
   /** Returns the device's effective timeout once the service has armed it, in ms. */
   public long armedTimeoutMs() {
     return driver.applyAsLong(configuredMs);
+  }
+
+  /** Returns the timeout that the service requests with a configuration, in ms. */
+  long requestedMs(Element cib, long nowSeconds) {
+    ClusterProperties properties = ClusterProperties.of(cib, nowSeconds);
+    long clusterMs = new WatchdogOptions(properties::value).deviceTimeoutMs().orElse(configuredMs);
+    return clusterMs == 0 ? WatchdogFeeder.DISABLED : clusterMs;
   }
 
   /** Creates the production watchdog feeder for a new service process. */

@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.LossDetection;
@@ -116,6 +117,12 @@ public final class AdoptionPlan {
     }
     watchdog.put("watchdog", sbd.watchdog());
     watchdog.put("watchdog-timeout", seconds + "s");
+    long waitMs = lossDetection.watchdogWaitMs(seconds * 1_000L, /* witnessPair= */ false);
+    if (options.isEnabled() && waitMs > options.minWaitMs()) {
+      findings.note(
+          "watchdog fencing will wait %d s, which is derived from %s and the watchdog timeout"
+              .formatted(Durations.toSeconds(waitMs), LossDetection.PROPERTY));
+    }
     if (options.isEnabled() && former.quorum().containsKey("two_node")) {
       findings.block(
           "watchdogs cannot fence with two_node, because both nodes keep quorum: use a fence device"

@@ -46,7 +46,7 @@ final class HeartbeatReader {
   }
 
   private static long deadtimeMs(Path file, String value) {
-    return Durations.interval(value)
+    return Durations.exactInterval(value)
         .orElseThrow(
             () ->
                 INVALID_INPUT.exception(

@@ -192,11 +192,11 @@ class AdoptCommandTest {
   @Test
   void importsSettingsFromHeartbeatConfiguration() throws Exception {
     membership(
-        "ha.cf", "keepalive 2;deadtime 20;node web db # both;ping 10.0.0.254;watchdog /dev/w");
+        "ha.cf", "keepalive 2;deadtime 20.5;node web db # both;ping 10.0.0.254;watchdog /dev/w");
     NodeConfig config = adopted();
     assertTrue(config.quorum().twoNode());
     assertEquals(Path.of("/dev/w"), config.watchdog());
-    assertEquals(21_000, storedLossDetectionMs());
+    assertEquals(21_500, storedLossDetectionMs());
     assertPrinted("ping 10.0.0.254");
     assertPrinted("keepalive");
   }
@@ -277,6 +277,7 @@ class AdoptCommandTest {
     NodeConfig config = adopted();
     assertEquals(Path.of("/dev/watchdog1"), config.watchdog());
     assertEquals(15_000, config.watchdogTimeoutMs());
+    assertPrinted("watchdog fencing will wait 46 s");
   }
 
   @Test

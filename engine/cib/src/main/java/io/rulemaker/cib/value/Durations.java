@@ -2,6 +2,8 @@ package io.rulemaker.cib.value;
 
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Parses durations in the CIB into milliseconds. An <em>interval</em> may be an ISO 8601 duration
@@ -16,6 +18,8 @@ public final class Durations {
   private static final long MINUTE_MS = 60 * SECOND_MS;
   private static final long HOUR_MS = 60 * MINUTE_MS;
 
+  private static final Pattern DECIMAL = Pattern.compile("\\s*\\d+(\\.\\d+)(\\D*)");
+
   private Durations() {}
 
   /** Parses an interval into ms. Returns empty if it is missing, invalid or negative. */
@@ -25,6 +29,20 @@ public final class Durations {
       return OptionalLong.empty();
     }
     return OptionalLong.of(Math.min(ms.getAsLong(), MAX_INTERVAL_MS));
+  }
+
+  /**
+   * Like {@link #interval}, but {@code 1.5s} is 1500 ms. For values that Pacemaker does not read,
+   * and so does not truncate.
+   */
+  public static OptionalLong exactInterval(String text) {
+    OptionalLong ms = interval(text);
+    Matcher decimal = DECIMAL.matcher(String.valueOf(text));
+    if (ms.isEmpty() || !decimal.matches()) {
+      return ms;
+    }
+    double fractionMs = Double.parseDouble(decimal.group(1)) * intervalMs("1" + decimal.group(2));
+    return OptionalLong.of(Math.min(ms.getAsLong() + Math.round(fractionMs), MAX_INTERVAL_MS));
   }
 
   /** Parses an interval into ms. Returns 0 if it is missing, invalid or negative. */

@@ -222,7 +222,7 @@ public final class YamlFile {
   }
 
   private static Optional<Duration> duration(String text) {
-    return Durations.interval(text).stream().mapToObj(Duration::ofMillis).findFirst();
+    return Durations.exactInterval(text).stream().mapToObj(Duration::ofMillis).findFirst();
   }
 
   private static <T> JsonDeserializer<T> scalar(

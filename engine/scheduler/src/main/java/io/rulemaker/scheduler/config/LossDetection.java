@@ -54,7 +54,7 @@ public record LossDetection(long ms) {
    * @return empty if the property is not set, is not a duration, or is out of range
    */
   public static Optional<LossDetection> configured(UnaryOperator<String> properties) {
-    long ms = Durations.intervalMs(properties.apply(PROPERTY));
+    long ms = Durations.exactInterval(properties.apply(PROPERTY)).orElse(0);
     return isValid(ms) ? Optional.of(new LossDetection(ms)) : Optional.empty();
   }
 

@@ -66,7 +66,7 @@ public final class TimeoutCheck {
 
   private void lossDetection(long minMs) {
     String value = properties.value(LossDetection.PROPERTY);
-    long ms = Durations.intervalMs(value);
+    long ms = Durations.exactInterval(value).orElse(0);
     if (value != null && (!LossDetection.isValid(ms) || ms < minMs)) {
       report(
           Severity.ERROR,
