@@ -10,12 +10,24 @@ import java.util.List;
 public record Disturbance(Lab lab) {
   /** Stops all processes of a host for a time, as a snapshot of a virtual machine does. */
   public void pause(String host, long durationMs) throws LabException {
+    List<String> power = lab.powerLog();
     long endNs = System.nanoTime() + durationMs * 1_000_000;
     lab.faults().freeze(host);
     try {
       Lab.pause(Math.max(0, (endNs - System.nanoTime()) / 1_000_000));
     } finally {
+      thaw(host, power);
+    }
+  }
+
+  /** A host that was fenced during its pause has no processes to resume. */
+  private void thaw(String host, List<String> powerBefore) throws LabException {
+    try {
       lab.faults().thaw(host);
+    } catch (LabException e) {
+      if (lab.isOn(host) && powerBefore.equals(lab.powerLog())) {
+        throw e;
+      }
     }
   }
 
