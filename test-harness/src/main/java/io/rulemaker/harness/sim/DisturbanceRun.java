@@ -188,9 +188,9 @@ public final class DisturbanceRun {
     long longestMs = timeout.toleratedMs();
     if (cluster.hasWatchdogs() && kind.isPause()) {
       for (SimulatedMachine host : hosts) {
-        // The last feed was up to one interval ago, and the clock may run slow.
-        long marginMs = LossDetection.WATCHDOG_FEED_INTERVAL_MS + 10;
-        longestMs = Math.min(longestMs, host.watchdog().armedTimeoutMs() - marginMs);
+        // The host's clock may run 0.5% fast, and the last feed was up to one interval ago.
+        long countdownMs = host.watchdog().armedTimeoutMs() * 995 / 1_000;
+        longestMs = Math.min(longestMs, countdownMs - LossDetection.WATCHDOG_FEED_INTERVAL_MS - 10);
       }
     }
     return longestMs;
