@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,8 +23,9 @@ import java.util.regex.Pattern;
  * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
  * that is written completely, including its digest, before it gets its final name, so a power
  * failure never corrupts earlier versions. The file name also contains the promised term, which
- * therefore survives even if the content becomes unreadable. A full disk does not prevent writes
- * ({@link ReservedSpace}). Must be used by only one process and one thread at a time.
+ * therefore survives even if the content becomes unreadable. A vote only renames the newest file. A
+ * full disk does not prevent writes ({@link ReservedSpace}). Must be used by only one process and
+ * one thread at a time.
  */
 public final class FileConfigurationStore implements ConfigurationStore {
   public static final int RETAINED_VERSIONS = 100;
@@ -37,7 +39,16 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private final Consumer<String> warnings;
   private long newest = -1;
 
-  private record Version(long number, long promised, String file) {}
+  /** The newest file and the state that it holds; null if that is not known for certain. */
+  private Current current;
+
+  private record Current(Version version, MemberDocument document) {}
+
+  private record Version(long number, long promised, String file) {
+    Version(long number, long promised) {
+      this(number, promised, "cib-" + number + "-" + promised + ".xml");
+    }
+  }
 
   /** Creates a store; {@code warnings} receives one line for each corrupt version. */
   public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
@@ -55,8 +66,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
     long promised = versions.stream().mapToLong(Version::promised).max().orElseThrow();
     for (Version version : versions) {
       try {
-        MemberDocument document = DocumentFile.read(directory.read(version.file()));
+        MemberDocument document = DocumentFile.read(read(version));
         boolean rolledBack = version != versions.get(0);
+        current = rolledBack ? null : new Current(version, document);
         if (rolledBack) {
           warnings.accept(
               "loaded the configuration from the older version '" + path(version) + "'");
@@ -82,13 +94,36 @@ public final class FileConfigurationStore implements ConfigurationStore {
 
   @Override
   public void store(MemberDocument document) throws StoreException {
+    Current before = current;
+    current = null; // A failed write may leave a newer file behind.
+    Version renamed = before == null ? null : storeVote(before, document);
+    current = new Current(renamed != null ? renamed : storeVersion(document), document);
+  }
+
+  /** Renames the newest file. Returns null if more than the vote has changed, or if that fails. */
+  private Version storeVote(Current before, MemberDocument document) {
+    Version renamed = new Version(before.version().number(), document.promised());
+    if (renamed.promised() <= before.version().promised()
+        || !before.document().withPromise(renamed.promised()).equals(document)) {
+      return null;
+    }
+    try {
+      directory.rename(before.version().file(), renamed.file());
+      return renamed;
+    } catch (IOException e) {
+      return null; // Writing a version frees space on a full disk, and reports any other failure.
+    }
+  }
+
+  private Version storeVersion(MemberDocument document) throws StoreException {
     try {
       if (newest < 0) {
         newest = versions().stream().mapToLong(Version::number).max().orElse(0);
       }
       long number = ++newest; // A number is never reused, even if the write fails.
 
-      String file = "cib-" + number + "-" + document.promised() + ".xml";
+      Version version = new Version(number, document.promised());
+      String file = version.file();
       byte[] content = DocumentFile.write(document);
       try {
         directory.write(file, content);
@@ -99,6 +134,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
       if (number % 10 == 0) {
         removeOld(RETAINED_VERSIONS);
       }
+      return version;
     } catch (IOException e) {
       throw new StoreException(
           "cannot persist the configuration in '" + directory + "': " + reason(e), e);
@@ -133,7 +169,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
     Map<String, Reply.StoredVersion> found = new LinkedHashMap<>();
     for (Version version : versions()) {
       try {
-        Element cib = DocumentFile.read(directory.read(version.file())).cib();
+        Element cib = DocumentFile.read(read(version)).cib();
         String name = cib == null ? null : CibVersion.of(cib).configuration();
         if (name != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
@@ -155,6 +191,20 @@ public final class FileConfigurationStore implements ConfigurationStore {
       }
     }
     return List.copyOf(found.values());
+  }
+
+  /** Reads a version, even if a vote has renamed its file since the directory was listed. */
+  private byte[] read(Version version) throws IOException, StoreException {
+    try {
+      return directory.read(version.file());
+    } catch (NoSuchFileException e) {
+      return read(
+          versions().stream()
+              .filter(
+                  now -> now.number() == version.number() && now.promised() > version.promised())
+              .findFirst()
+              .orElseThrow(() -> e));
+    }
   }
 
   private String path(Version version) {

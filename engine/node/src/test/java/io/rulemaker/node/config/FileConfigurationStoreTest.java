@@ -88,6 +88,22 @@ class FileConfigurationStoreTest {
   }
 
   @Test
+  void storesVoteWithoutRewritingConfiguration() throws Exception {
+    store().store(document(64, 1));
+    Object inode = Files.getAttribute(newest(), "unix:ino");
+    String content = Files.readString(newest());
+
+    FileConfigurationStore store = store();
+    MemberDocument loaded = store.load().orElseThrow();
+    store.store(loaded.withPromise(129));
+    store.store(loaded.withPromise(194));
+
+    assertEquals(inode, Files.getAttribute(newest(), "unix:ino"));
+    assertEquals(content, Files.readString(newest()));
+    assertEquals(194, store().load().orElseThrow().promised());
+  }
+
+  @Test
   void persistsVoteWhenThereIsNoConfiguration() throws StoreException {
     store().store(new MemberDocument(65, 0, null));
     MemberDocument loaded = store().load().orElseThrow();
