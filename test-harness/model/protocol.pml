@@ -58,7 +58,10 @@
 #endif
 #define GATE(name) (REMOVED != name)
 
-/* CLAIM, GRANT and ALIVE model VoteRequest, VoteResponse and HeartbeatResponse; epoch is the term. */
+/*
+ * CLAIM models VoteRequest, GRANT a VoteResponse with its FetchResponse, and ALIVE a
+ * HeartbeatResponse; epoch is the term.
+ */
 mtype = { CLAIM, GRANT, HEARTBEAT, ALIVE, START, ASK_VOTE, VOTE, RETURN_VOTE };
 
 typedef Message {
@@ -300,8 +303,9 @@ inline deliver() {
   printf("%d -> %d: %e, epoch %d, age %d, counts %d\n",
     wire.from, wire.to, wire.type, wire.epoch, wire.age, wire.counts);
   if
-  :: wire.from == delayed.from && wire.to == delayed.to && wire.to != THE_WITNESS ->
-       clear(delayed) /* a link between members keeps the order */
+  :: wire.from == delayed.from && wire.to == delayed.to && wire.to != THE_WITNESS &&
+     (delayed.type != START || wire.type == START) ->
+       clear(delayed) /* a link between members keeps the order, but control may overtake actions */
   :: else
   fi;
   if

@@ -2,29 +2,20 @@ package io.rulemaker.transport;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -36,9 +27,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.WitnessMessage;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +90,7 @@ public final class WireFormat {
   /** Returns a builder for a mapper that can read and write all message types. */
   public static JsonMapper.Builder mapperBuilder() {
     SimpleModule documents = new SimpleModule("documents");
-    documents.addSerializer(Element.class, new ElementWriter());
-    documents.addDeserializer(Element.class, new ElementReader());
+    ElementCodec.addTo(documents);
     TYPES.forEach((name, type) -> documents.registerSubtypes(new NamedType(type, name)));
     return JsonMapper.builder()
         .addModule(documents)
@@ -166,7 +154,11 @@ public final class WireFormat {
    * @throws WireException if the envelope is malformed, or its schema version is too new
    */
   public Optional<Envelope> read(byte[] bytes) throws WireException {
-    return read(bytes, false);
+    try (JsonParser in = JSON.createParser(bytes)) {
+      return parse(in, 0);
+    } catch (IOException | RuntimeException e) {
+      throw malformed(e, 0);
+    }
   }
 
   /**
@@ -175,7 +167,25 @@ public final class WireFormat {
    * @throws WireException in the cases of {@link #read}, or if the message type is unknown
    */
   public Envelope readRequest(byte[] bytes) throws WireException {
-    return read(bytes, true).orElseThrow();
+    long number = 0;
+    try {
+      JsonNode root = REQUEST_READER.readTree(bytes);
+      number = root.path("number").asLong();
+      if (xmlItems(root) > MAX_REQUEST_XML_ITEMS) {
+        throw new WireException(
+            "the request exceeds " + MAX_REQUEST_XML_ITEMS + " XML tags and attributes",
+            number,
+            null);
+      }
+      Optional<Envelope> request = parse(JSON.treeAsTokens(root), number);
+      if (request.isEmpty()) {
+        String problem = "unknown command; the node service may be older than the client";
+        throw new WireException(problem, number, null);
+      }
+      return request.get();
+    } catch (IOException | RuntimeException e) {
+      throw malformed(e, number);
+    }
   }
 
   private static long xmlItems(JsonNode json) {
@@ -186,43 +196,54 @@ public final class WireFormat {
     return count;
   }
 
-  private static Optional<Envelope> read(byte[] bytes, boolean fromClient) throws WireException {
-    long number = 0;
+  /** Decodes an envelope in one pass. Errors carry {@code knownNumber} until its number is read. */
+  private static Optional<Envelope> parse(JsonParser in, long knownNumber)
+      throws IOException, WireException {
+    long number = knownNumber;
+    int schema = 0;
+    String sender = "";
+    Message message = null;
     try {
-      JsonNode root = fromClient ? REQUEST_READER.readTree(bytes) : JSON.readTree(bytes);
-      number = root.path("number").asLong();
-      if (fromClient && xmlItems(root) > MAX_REQUEST_XML_ITEMS) {
-        throw new WireException(
-            "the request exceeds " + MAX_REQUEST_XML_ITEMS + " XML tags and attributes",
-            number,
-            null);
+      boolean isObject = in.nextToken() == JsonToken.START_OBJECT;
+      while (isObject && in.nextToken() == JsonToken.FIELD_NAME) {
+        String field = in.currentName();
+        in.nextToken();
+        switch (field) {
+          case "schema" -> schema = requireSupported(in.getValueAsInt(), number);
+          case "sender" -> sender = in.getValueAsString("");
+          case "number" -> number = in.getValueAsLong();
+          case "body" -> message = JSON.readValue(in, Message.class);
+          default -> {} // A newer version may have added the field.
+        }
+        in.skipChildren();
       }
-      int schema = root.path("schema").asInt(0);
-      if (schema < 1) {
-        throw new WireException("malformed message: it has no valid schema version", number, null);
-      }
-      if (schema > SCHEMA) {
-        String problem =
-            "message has schema version %s, but this node supports 1 to %s; upgrade this node";
-        throw new WireException(problem.formatted(schema, SCHEMA), number, null);
-      }
-      Message message = JSON.treeToValue(root.path("body"), Message.class);
-      if (message == null) {
-        throw new WireException("the message has no body", number, null);
-      }
-      return Optional.of(new Envelope(root.path("sender").asText(), number, message));
     } catch (InvalidTypeIdException e) {
       if (e.getTypeId() == null) {
         throw new WireException("the message has no type", number, e);
       }
-      if (fromClient) {
-        String problem = "unknown command; the node service may be older than the client";
-        throw new WireException(problem, number, e);
-      }
       return Optional.empty();
-    } catch (IOException | RuntimeException e) {
-      throw new WireException("malformed message: " + reason(e), number, e);
     }
+    requireSupported(schema, number);
+    if (message == null) {
+      throw new WireException("the message has no body", number, null);
+    }
+    return Optional.of(new Envelope(sender, number, message));
+  }
+
+  private static int requireSupported(int schema, long number) throws WireException {
+    if (schema < 1) {
+      throw new WireException("malformed message: it has no valid schema version", number, null);
+    }
+    if (schema > SCHEMA) {
+      String problem =
+          "message has schema version %s, but this node supports 1 to %s; upgrade this node";
+      throw new WireException(problem.formatted(schema, SCHEMA), number, null);
+    }
+    return schema;
+  }
+
+  private static WireException malformed(Exception cause, long number) {
+    return new WireException("malformed message: " + reason(cause), number, cause);
   }
 
   /**
@@ -241,45 +262,5 @@ public final class WireFormat {
     }
     String text = String.valueOf(e.getMessage());
     return text.lines().findFirst().orElse(text);
-  }
-
-  /**
-   * The attribute that marks a {@code cib} element as a wrapper around a fragment. Fragments are
-   * wrapped because the parser reads only whole CIBs.
-   */
-  private static final String PART = "part";
-
-  private static final class ElementWriter extends JsonSerializer<Element> {
-    @Override
-    public void serialize(Element element, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
-      Element document = element;
-      if (!element.is("cib")) {
-        document = new Element("cib").set(PART, "1");
-        document.add(element.copy());
-      }
-      out.writeString(CibWriter.write(document));
-    }
-  }
-
-  private static final class ElementReader extends JsonDeserializer<Element> {
-    @Override
-    public Element deserialize(JsonParser in, DeserializationContext context) throws IOException {
-      byte[] xml = in.getValueAsString("").getBytes(StandardCharsets.UTF_8);
-      if (xml.length > 0 && xml[0] == 'B') { // The parser would decompress bzip2 data.
-        throw new JsonMappingException(in, "expected uncompressed XML");
-      }
-      try {
-        Element document = CibReader.read(new ByteArrayInputStream(xml), "a message");
-        if (!document.has(PART) || document.children().isEmpty()) {
-          return document;
-        }
-        Element part = document.children().get(0);
-        part.detach();
-        return part;
-      } catch (CibException e) {
-        throw new JsonMappingException(in, e.getMessage(), e);
-      }
-    }
   }
 }

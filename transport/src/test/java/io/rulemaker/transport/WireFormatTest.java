@@ -77,6 +77,18 @@ class WireFormatTest {
       new OperationResult(7, ExecutionStatus.DONE, "gone", "some\noutput <&>", 12);
   private static final FencingRequest FENCING = new FencingRequest("web1", "reboot", 60_000, 0, 0);
 
+  private static final MemberMessage.VoteResponse VOTE =
+      new MemberMessage.VoteResponse(
+          129,
+          "web2#1",
+          true,
+          false,
+          new ConfigurationVersion(0, 65, 7, 0),
+          65,
+          12,
+          true,
+          1_767_225_599_700L);
+
   private final WireFormat wire = new WireFormat();
 
   record Sample(int size) {
@@ -139,7 +151,13 @@ class WireFormatTest {
         new Reply.Done("web was moved"),
         new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"),
         new MemberMessage.Hello("web1#3", 65, new ConfigurationVersion(0, 65, 3, 1), "next=1 a#0="),
-        new MemberMessage.VoteRequest(129, new ConfigurationVersion(0, 65, 7, 0), 65, 12),
+        new MemberMessage.VoteRequest(129, new ConfigurationVersion(0, 65, 7, 0)),
+        VOTE,
+        new MemberMessage.FetchRequest(129, 3, true, MemberMessage.StatusScope.ALL),
+        new MemberMessage.SnapshotProbe(129, 2),
+        new MemberMessage.SnapshotProbeResponse(129, 2),
+        new MemberMessage.Dispatch(
+            new Effect.PerformOperation(KEY, 4, "web1", REQUEST), "web1#3", 1_767_225_601_700L),
         new WitnessMessage.WitnessVoteRequest(
             "web1", 129, 2_000, new ConfigurationVersion(0, 65, 7, 0), null, 1_767_225_600_000L),
         new WitnessMessage.WitnessVoteResponse(
@@ -200,7 +218,7 @@ class WireFormatTest {
     assertEquals(sent, wire.read(wire.write(sent)).orElseThrow());
   }
 
-  private static final Function<Element, Recording> SEGMENT_OF =
+  static final Function<Element, Recording> SEGMENT_OF =
       cib ->
           new Recording.SegmentBegun(
               12,
@@ -320,24 +338,16 @@ class WireFormatTest {
             FINDINGS,
             new MemberMessage.EventChanges(
                 List.of(new Element("event").set("time", "9")), List.of(1_767_225_600_000L))),
-        new MemberMessage.VoteResponse(
-            129,
-            "web2#1",
-            true,
-            false,
-            new ConfigurationVersion(0, 65, 7, 0),
+        new MemberMessage.FetchResponse(
+            3,
+            VOTE,
             cib,
-            65,
-            65,
-            12,
             status(cib),
             5,
             List.of(
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
             List.of(KEY.toString()),
-            true,
-            HOLDS,
-            1_767_225_599_700L));
+            HOLDS));
   }
 
   private static MemberMessage.StatusSnapshot status(Element cib) {
@@ -370,7 +380,8 @@ class WireFormatTest {
     assertEquals(
         new String(written, StandardCharsets.UTF_8),
         new String(wire.write(read), StandardCharsets.UTF_8));
-    assertTrue(new String(written, StandardCharsets.UTF_8).contains("<nodes/>"));
+    String text = new String(written, StandardCharsets.UTF_8);
+    assertTrue(text.contains("<nodes/>") || text.contains("[\"nodes\",{}]"), text);
   }
 
   @Test

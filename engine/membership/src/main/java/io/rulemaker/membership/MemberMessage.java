@@ -2,17 +2,19 @@ package io.rulemaker.membership;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
- * The messages exchanged between members. Actions ({@code PerformOperation}, {@code FenceNode},
- * {@code LetLeave}) are sent unwrapped. Sender and receiver share the elements in a message, so
- * neither may modify them or attach them to a document.
+ * The messages exchanged between members. {@code FenceNode}, {@code LetLeave} and the operations
+ * for executors are sent unwrapped. Sender and receiver share the elements in a message, so neither
+ * may modify them or attach them to a document.
  */
 public sealed interface MemberMessage extends Message {
 
@@ -46,13 +48,9 @@ public sealed interface MemberMessage extends Message {
   /**
    * A vote request from a candidate for a term.
    *
-   * @param version the version of the candidate's configuration; a voter that has a newer
-   *     configuration includes it in the response
-   * @param statusTerm the term of the candidate's copy of the status
-   * @param statusNumber the number of the last update in that copy
+   * @param version the version of the candidate's configuration
    */
-  record VoteRequest(long term, ConfigurationVersion version, long statusTerm, long statusNumber)
-      implements MemberMessage {
+  record VoteRequest(long term, ConfigurationVersion version) implements MemberMessage {
     public VoteRequest {
       Require.term(term, "term");
       Require.present(version, "version");
@@ -60,22 +58,16 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Grants a vote. The sender has already persisted the vote.
+   * Grants a vote. The sender has already persisted the vote. The vote counts once the candidate
+   * has received the sender's {@link FetchResponse}.
    *
    * @param allMembersSeen whether the sender, or a leader it followed, has seen all members
    *     connected at once
    * @param leaving whether it was asked to shut down
    * @param version the version of its configuration
-   * @param newerCib its CIB if that is newer than the candidate's; null otherwise
-   * @param cibTerm the term in which that CIB was written
    * @param statusTerm the term of its copy of the status; 0 if it has just started and has none
    * @param statusNumber the number of the last update in that copy
-   * @param status its copy of the status if the candidate may lack it; null otherwise
-   * @param acknowledged the number of its last report known to be acknowledged by a leader
-   * @param reports its unacknowledged reports, oldest first
-   * @param pendingActions the keys of the actions pending on it
    * @param recovering whether it is a non-voting follower because it has not caught up yet
-   * @param holds the resources that may be active on it, after all of its reports
    * @param respondedMs the send time on its own clock; echoed in {@link Heartbeat}
    */
   record VoteResponse(
@@ -84,25 +76,71 @@ public sealed interface MemberMessage extends Message {
       boolean allMembersSeen,
       boolean leaving,
       ConfigurationVersion version,
-      Element newerCib,
-      long cibTerm,
       long statusTerm,
       long statusNumber,
-      StatusSnapshot status,
-      long acknowledged,
-      List<Report> reports,
-      List<String> pendingActions,
       boolean recovering,
-      List<Hold> holds,
       long respondedMs)
       implements MemberMessage {
     public VoteResponse {
       Require.name(instance, "instance");
       Require.present(version, "version");
-      newerCib = newerCib == null ? null : Require.document(newerCib, "newerCib");
+    }
+  }
+
+  /** The part of a voter's copy of the status that a {@link FetchRequest} asks for. */
+  enum StatusScope {
+    NONE,
+    /** The states of all nodes, but only the voter's own resource histories. */
+    OWN_HISTORIES,
+    ALL
+  }
+
+  /**
+   * Asks a member that has voted for what the sender needs to lead it.
+   *
+   * @param number increases with each request; echoed in {@link FetchResponse}
+   * @param configuration whether to include the voter's configuration
+   */
+  record FetchRequest(long term, long number, boolean configuration, StatusScope status)
+      implements MemberMessage {
+    public FetchRequest {
+      Require.present(status, "status");
+    }
+  }
+
+  /**
+   * The state of a voter at one instant.
+   *
+   * @param vote its vote, which has the versions of {@code cib} and {@code status}
+   * @param cib its configuration; null unless it was requested
+   * @param status its copy of the status; null unless it was requested
+   * @param acknowledged the number of its last report known to be acknowledged by a leader
+   * @param reports its unacknowledged reports, oldest first
+   * @param pendingActions the keys of the actions pending on it
+   * @param holds the resources that may be active on it, after all of its reports
+   */
+  record FetchResponse(
+      long number,
+      VoteResponse vote,
+      Element cib,
+      StatusSnapshot status,
+      long acknowledged,
+      List<Report> reports,
+      List<String> pendingActions,
+      List<Hold> holds)
+      implements MemberMessage {
+    public FetchResponse {
+      Require.present(vote, "vote");
+      cib = cib == null ? null : Require.document(cib, "cib");
       reports = Require.all(reports, "reports");
       pendingActions = Require.all(pendingActions, "pendingActions");
-      holds = Require.copyOrEmpty(holds, "holds");
+      holds = Require.all(holds, "holds");
+    }
+
+    /** Returns a copy with a repetition of the vote, whose send time is more recent. */
+    public FetchResponse withVote(VoteResponse repeated) {
+      return new FetchResponse(
+          number, repeated, cib, status, acknowledged, reports, pendingActions, holds);
     }
 
     /** Returns the number of the sender's last report. */
@@ -311,7 +349,7 @@ public sealed interface MemberMessage extends Message {
    * @param root the attributes of the CIB root element
    * @param removedNodes the names of the nodes whose status was removed
    * @param tickets the tickets if they changed; null otherwise
-   * @param acknowledgements the reports that the leader has acknowledged
+   * @param acknowledgements the acknowledgements that have changed, at most one for each node
    * @param notes the notes added since the previous update
    * @param fencings the most recent fencings if they changed; null otherwise
    * @param settled whether the leader has no pending actions or decisions
@@ -344,6 +382,35 @@ public sealed interface MemberMessage extends Message {
 
   /** Requests a full status snapshot after the sender missed an update. */
   record Resync(long term) implements MemberMessage {}
+
+  /**
+   * Follows a snapshot on the bus. Its arrival shows that the snapshot is no longer in flight.
+   *
+   * @param number identifies the last snapshot sent to the receiver
+   */
+  record SnapshotProbe(long term, long number) implements MemberMessage {}
+
+  /** Echoes a {@link SnapshotProbe}. */
+  record SnapshotProbeResponse(long term, long number) implements MemberMessage {}
+
+  /**
+   * Carries a resource operation to a member. Heartbeats may overtake it, so they do not show how
+   * old it is.
+   *
+   * @param instance the service instance that the leader has admitted there; null if there is none
+   * @param validUntilMs the {@link Heartbeat#validUntilMs} of a heartbeat sent at the same time
+   */
+  record Dispatch(Effect.PerformOperation action, String instance, long validUntilMs)
+      implements MemberMessage {
+    public Dispatch {
+      Require.present(action, "action");
+    }
+
+    /** Returns the operation in a dispatch, or any other message unchanged. */
+    public static Message unwrap(Message message) {
+      return message instanceof Dispatch dispatch ? dispatch.action() : message;
+    }
+  }
 
   /** Forwards a client's command to the leader. */
   record ForwardRequest(long id, Command command) implements MemberMessage {
@@ -508,6 +575,11 @@ public sealed interface MemberMessage extends Message {
     public String name() {
       return head.get("uname");
     }
+
+    /** Returns a copy with other {@code lrm_resource} elements. */
+    public NodeSnapshot withHistories(List<Element> others) {
+      return new NodeSnapshot(head, attributes, others, confirmedTerm, confirmedNumber);
+    }
   }
 
   /**
@@ -567,6 +639,23 @@ public sealed interface MemberMessage extends Message {
       fencings = Require.all(fencings, "fencings");
       findings = findings == null ? Reply.Findings.NONE : findings;
       events = Require.copyOrEmpty(events, "events");
+    }
+
+    /** Returns a copy in which a function has replaced each node. */
+    public StatusSnapshot mapNodes(UnaryOperator<NodeSnapshot> change) {
+      List<NodeSnapshot> changed = nodes.stream().map(change).toList();
+      return new StatusSnapshot(
+          term,
+          number,
+          root,
+          changed,
+          tickets,
+          acknowledgements,
+          notes,
+          fencings,
+          settled,
+          findings,
+          events);
     }
   }
 }

@@ -14,6 +14,8 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
@@ -107,6 +109,20 @@ public sealed interface MemberOutput {
 
   /** Answers the {@link MemberInput.ClientRequest} with the same number. */
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
+
+  /**
+   * Builds a large reply from immutable state. The service does that on another thread, so later
+   * outputs may overtake it.
+   *
+   * @param delivery returns the {@link ClientResponse} or {@link Send} for the reply
+   */
+  record BuildReply(Supplier<? extends Reply> reply, Function<Reply, MemberOutput> delivery)
+      implements MemberOutput {
+    /** Builds the reply on the calling thread, and returns the output that delivers it. */
+    public MemberOutput build() {
+      return delivery.apply(reply.get());
+    }
+  }
 
   /** Sets a timer, replacing any with the same name; see {@link MemberInput.TimerFired}. */
   record SetTimer(String timer, long delayMs) implements MemberOutput {}

@@ -38,6 +38,11 @@ public interface Participant {
     return Optional.empty();
   }
 
+  /** Returns whether this node is a member whose partition has quorum. */
+  default boolean isQuorate() {
+    return false;
+  }
+
   /** Returns whether this node is a leader that is connected to the message bus. */
   boolean leads();
 

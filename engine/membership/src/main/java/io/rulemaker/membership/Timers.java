@@ -26,5 +26,8 @@ public final class Timers {
   /** Triggers the next {@code Recovering} message of a recovering member. */
   public static final String RECOVERY = "recovery";
 
+  /** Triggers the broadcast that recent view changes share. */
+  public static final String ANNOUNCEMENT = "announcement";
+
   private Timers() {}
 }

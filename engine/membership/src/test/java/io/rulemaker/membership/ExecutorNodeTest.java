@@ -53,9 +53,9 @@ class ExecutorNodeTest {
     ScriptedCluster cluster = cluster(false);
     Machine executor = host(cluster);
     MemberDocument stored = executor.disk();
-    executor.powerOff();
+    cluster.machines.values().forEach(Machine::powerOff);
     executor.disk(new MemberDocument(1_000_000, stored.writtenIn(), stored.cib()));
-    executor.start();
+    cluster.startAll();
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
     assertTrue(cluster.machine("b").state().term() > 1_000_000, cluster.describe());
     cluster.settle();

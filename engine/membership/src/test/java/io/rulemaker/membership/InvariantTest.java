@@ -78,8 +78,7 @@ class InvariantTest {
     wiped.start();
     cluster.run(ScriptedCluster.LEASE_MS);
 
-    wiped.step(
-        new MemberInput.MessageReceived("a", new MemberMessage.VoteRequest(term, version, 0, 0)));
+    wiped.step(new MemberInput.MessageReceived("a", new MemberMessage.VoteRequest(term, version)));
     wiped.step(
         new MemberInput.MessageReceived(
             "a",

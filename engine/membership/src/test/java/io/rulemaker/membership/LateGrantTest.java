@@ -2,8 +2,8 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
-import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 class LateGrantTest implements Watcher {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
   private final List<Heartbeat> quorateHeartbeats = new ArrayList<>();
-  private VoteResponse delayed;
+  private FetchResponse delayed;
 
   @Override
   public void wanted(String node, MemberOutput output) {
-    if (output instanceof MemberOutput.Send send && send.message() instanceof VoteResponse grant) {
+    if (output instanceof MemberOutput.Send send && send.message() instanceof FetchResponse grant) {
       delayed = grant;
       cluster.machine("a").freezeView(true);
       cluster.cut("b", "a");
@@ -43,7 +43,7 @@ class LateGrantTest implements Watcher {
     cluster.until(() -> delayed != null);
     cluster.machine("b").powerOff();
     cluster.run(5 * ScriptedCluster.LEASE_MS);
-    assertEquals(leader.state().term(), delayed.term());
+    assertEquals(leader.state().term(), delayed.vote().term());
 
     leader.step(new MemberInput.MessageReceived("b", delayed));
     cluster.run(ScriptedCluster.LEASE_MS / 4);

@@ -123,14 +123,18 @@ class MissedMessagesTest {
     ConfigurationVersion version = ConfigurationVersion.of(other.disk());
     long term = other.state().term() + 64;
     cluster.partition(List.of("a"), List.of("c"));
-    other.step(new MessageReceived("a", new MemberMessage.VoteRequest(term, version, 0, 0)));
+    other.step(new MessageReceived("a", new MemberMessage.VoteRequest(term, version)));
     cluster.run(5);
     other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b", "c")));
     cluster.performed.clear();
 
     other.step(
         new MessageReceived(
-            "a", new PerformOperation(earlier.key(), term, "c", earlier.request())));
+            "a",
+            new MemberMessage.Dispatch(
+                new PerformOperation(earlier.key(), term, "c", earlier.request()),
+                cluster.virtual.machine("c").service().instance(),
+                Long.MAX_VALUE)));
 
     assertEquals(List.of(), cluster.performed);
   }

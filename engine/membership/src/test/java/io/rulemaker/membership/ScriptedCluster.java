@@ -90,6 +90,9 @@ final class ScriptedCluster implements Watcher {
   /** The time that the bus takes to report a silent node as lost, in ms. */
   long detectionMs = 20;
 
+  /** The time that a node takes to decode a large message, in ms. */
+  long decodingMs;
+
   final VirtualCluster virtual;
 
   /** Supplies the fixed durations of this cluster. */
@@ -110,6 +113,11 @@ final class ScriptedCluster implements Watcher {
     @Override
     public long lossMs(LossDetection timeout) {
       return timeout.ms() > LEASE_MS ? timeout.ms() : detectionMs;
+    }
+
+    @Override
+    public long decodingMs(LossDetection timeout) {
+      return decodingMs;
     }
 
     @Override

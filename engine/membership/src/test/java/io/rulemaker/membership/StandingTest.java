@@ -1,7 +1,10 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.SelfFencing.Standing;
@@ -31,6 +34,29 @@ class StandingTest {
     assertEquals(Standing.ALONE, follower(Map.of("b-0", 100L), 100).selfFencing(100).standing());
   }
 
+  @Test
+  void heartbeatsThatOvertakeStartDoNotKeepItValid() {
+    ScriptedCluster cluster = WatchdogClusters.three("c");
+    cluster.startAll();
+    cluster.settle();
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", "on")));
+    cluster.settle();
+
+    cluster.decodingMs = 5 * ScriptedCluster.LEASE_MS;
+    leader.step(new MessageReceived("c", new MemberMessage.Resync(leader.state().term())));
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", null)));
+    cluster.run(ScriptedCluster.LEASE_MS);
+    var delayed =
+        (Effect.PerformOperation)
+            cluster.virtual.network().delivery().lastOperation().orElseThrow();
+    assertEquals("db_start_0", delayed.request().key());
+    cluster.settle();
+
+    assertFalse(cluster.performed.contains(delayed));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
   /** Returns a member that has received its first heartbeat at the given time. */
   private static Member follower(Map<String, Long> respondedMs, long arrivalMs) {
     QuorumCounter.Settings quorum =
@@ -39,7 +65,7 @@ class StandingTest {
         new Member(
             new MemberSettings("b", "demo", quorum, 1_000, "b-1"), PolicySet.builtIn(), null);
     b.step(new MemberInput.ViewChanged(new ClusterView(1, NODES)), 0);
-    b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION, 0, 0)), 0);
+    b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION)), 0);
     b.step(new MemberInput.Stored(1), 0); // The end of its recovery.
     b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =

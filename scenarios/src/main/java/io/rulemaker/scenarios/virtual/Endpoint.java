@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Traffic;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork.Receiver;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,6 +34,12 @@ public final class Endpoint {
   private boolean leads;
   private long views;
   private long brokerOutages;
+
+  /** When the last message in the bulk queue will have been decoded, in ms. */
+  private long bulkIdleMs;
+
+  /** The number of ordered messages and views in the bulk queue. */
+  private int orderedBacklog;
 
   Endpoint(
       SimulatedNetwork network,
@@ -120,6 +127,26 @@ public final class Endpoint {
       time.after(0, receiver::outranked);
     }
     leads = now && (connected || leads);
+  }
+
+  /** Passes an arrival to the service. Large messages take time, so that others overtake them. */
+  void deliver(Traffic traffic, Runnable delivery) {
+    long decodingMs = traffic.isLarge() ? random.decodingMs(receiver.lossDetection()) : 0;
+    if (decodingMs == 0 && !(traffic.isOrdered() && orderedBacklog > 0)) {
+      delivery.run();
+      return;
+    }
+    int ordered = traffic.isOrdered() ? 1 : 0;
+    orderedBacklog += ordered;
+    bulkIdleMs = Math.max(bulkIdleMs, time.nowMs()) + decodingMs;
+    time.after(
+        bulkIdleMs - time.nowMs(),
+        () -> {
+          orderedBacklog -= ordered;
+          if (attached) {
+            delivery.run();
+          }
+        });
   }
 
   /** Leaves the network. */
@@ -271,7 +298,8 @@ public final class Endpoint {
     viewUpdatePending = false;
     if (attached) {
       boolean disconnected = brokersDisconnected || topology.isCutOff(machine);
-      receiver.viewed(new ClusterView(++views, members(), topology.usesBrokers(), disconnected));
+      ClusterView next = new ClusterView(++views, members(), topology.usesBrokers(), disconnected);
+      deliver(Traffic.ORDERED, () -> receiver.viewed(next));
     }
   }
 }

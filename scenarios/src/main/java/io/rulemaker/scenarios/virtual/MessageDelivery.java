@@ -1,6 +1,9 @@
 package io.rulemaker.scenarios.virtual;
 
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.MemberMessage.Dispatch;
+import io.rulemaker.membership.Traffic;
 import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -82,6 +85,14 @@ public final class MessageDelivery {
     extraLatencyMs.put(machine, byMs);
   }
 
+  /** Returns the last retained operation that was sent to a member or an executor. */
+  public Optional<Message> lastOperation() {
+    return sent.stream()
+        .map(Dispatch::unwrap)
+        .filter(Effect.PerformOperation.class::isInstance)
+        .reduce((one, later) -> later);
+  }
+
   public Optional<Message> lastMessageOfType(Class<? extends Message> kind) {
     return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
   }
@@ -108,8 +119,12 @@ public final class MessageDelivery {
           boolean reachable = acceptsUnknownSenders || to.sees(from);
           boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
           if (to.isAttached() && reachable && !lost && !lostTypes.contains(message.getClass())) {
-            to.receiver().received(from.machine(), message);
-            duplicate(from, to, message);
+            to.deliver(
+                Traffic.of(message),
+                () -> {
+                  to.receiver().received(from.machine(), message);
+                  duplicate(from, to, message);
+                });
           } else {
             logLoss(channel);
           }

@@ -93,6 +93,11 @@ public class RandomChoices {
     return skewedLow(0, slowestMs);
   }
 
+  /** Returns how long a large message takes to decode, in ms. Some outlast a heartbeat interval. */
+  public long decodingMs(LossDetection timeout) {
+    return skewedLow(0, percent(10) ? Math.min(1_000, timeout.leaseMs() / 2) : 10);
+  }
+
   /**
    * A non-random source that always picks the likelier outcome and the lowest number, and uses
    * fixed durations for operations and failure detection.

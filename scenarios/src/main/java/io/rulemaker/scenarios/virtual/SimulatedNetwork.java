@@ -14,9 +14,9 @@ import java.util.SortedMap;
 
 /**
  * The simulated network between the services. The network provides only the guarantees of {@link
- * io.rulemaker.controller.port.ClusterLink}: each sender's messages stay in order, but neither
- * delivery nor a common view is guaranteed. Each endpoint detects joins and failures independently
- * and with a delay.
+ * io.rulemaker.controller.port.ClusterLink}: each sender's messages keep the order of their traffic
+ * class, but neither delivery nor a common view is guaranteed. Each endpoint detects joins and
+ * failures independently and with a delay.
  *
  * <p>This class injects the faults. {@link NetworkTopology} records them, {@link MessageDelivery}
  * carries the messages, and each {@link Endpoint} maintains the view of its service.

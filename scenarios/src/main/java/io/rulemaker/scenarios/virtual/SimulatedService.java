@@ -9,16 +9,19 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
+import io.rulemaker.membership.voter.Member;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -125,6 +128,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Returns whether the member considers itself the leader. */
   public boolean leads() {
     return member.leads();
+  }
+
+  /** Returns the CIB of the member's controller; empty unless it is a leader. */
+  public Optional<Element> workingCib() {
+    return member instanceof Member voter ? voter.workingCib() : Optional.empty();
   }
 
   /** Returns whether a node is in the latest view. */
@@ -234,11 +242,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     peerMessage =
         input instanceof MemberInput.MessageReceived received
                 && !received.sender().equals(machine.name())
-            ? received.message()
+            ? Dispatch.unwrap(received.message())
             : null;
     for (MemberOutput output : member.step(input, machine.nowMs())) {
       if (alive()) {
-        execute(output);
+        execute(output instanceof MemberOutput.BuildReply reply ? reply.build() : output);
       }
     }
     endpoint.setLeader(member.supersedesOtherLeaders());
@@ -311,7 +319,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void notifySent(Message message) {
-    cluster.notifyWatchers(watcher -> watcher.sent(this, message));
+    cluster.notifyWatchers(watcher -> watcher.sent(this, Dispatch.unwrap(message)));
   }
 
   private void store(long writeId, MemberDocument document) {

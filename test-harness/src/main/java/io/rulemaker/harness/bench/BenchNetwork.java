@@ -302,6 +302,8 @@ final class BenchNetwork implements AutoCloseable {
         } else {
           runner.perform(perform.action());
         }
+      } else if (output instanceof MemberOutput.BuildReply reply) {
+        execute(reply.build());
       } else if (output instanceof MemberOutput.ClientResponse answer) {
         pendingRequests.remove(answer.request()).accept(answer.reply());
       } else if (output instanceof MemberOutput.SetTimer timer) {

@@ -190,8 +190,10 @@ final class ConvergenceChecker {
    */
   private String findDivergentReplica() {
     Reply.State leading = leading();
-    String configuration = CibQueries.text(leading.cib());
-    String status = CibQueries.status(leading.cib());
+    // Even the leader answers queries from its replica, so compare with the controller's original.
+    Element original = cluster.machine(leading.node()).service().workingCib().orElseThrow();
+    String configuration = CibQueries.text(original);
+    String status = CibQueries.status(original);
     for (Reply.State state : states) {
       if (!configuration.equals(CibQueries.text(state.cib()))) {
         return "%s and %s have different configurations: %s"

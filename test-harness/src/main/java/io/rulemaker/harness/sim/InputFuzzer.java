@@ -11,6 +11,7 @@ import io.rulemaker.harness.fuzz.CibMutator;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
@@ -232,8 +233,7 @@ public final class InputFuzzer {
 
   /** Reports a fuzzed agent result for the most recently dispatched operation. */
   private void reportFuzzedAgentResult(SimulatedService service) {
-    Optional<Message> last =
-        cluster.network().delivery().lastMessageOfType(Effect.PerformOperation.class);
+    Optional<Message> last = cluster.network().delivery().lastOperation();
     if (last.isPresent() && last.get() instanceof Effect.PerformOperation action) {
       OperationResult result =
           new OperationResult(
@@ -263,7 +263,7 @@ public final class InputFuzzer {
     Optional<Message> corrupted = messages.corruptMessage(last.get());
     if (corrupted.isEmpty()
         || removesMember(corrupted.get())
-        || isForged(last.get(), corrupted.get())) {
+        || isForged(Dispatch.unwrap(last.get()), Dispatch.unwrap(corrupted.get()))) {
       rejected++;
       return;
     }

@@ -28,6 +28,7 @@ public record MemberContext(
     AlertSource alerts,
     ClientRequests requests,
     DuplicateFilter forwarded,
+    ExecutorTerms executorTerms,
     PolicySet rules) {
 
   /** Creates the components from a member's persisted state, which must contain a CIB. */
@@ -57,6 +58,7 @@ public record MemberContext(
         new AlertSource(self, out, view, replica),
         new ClientRequests(out, self.instance()),
         new DuplicateFilter(),
+        new ExecutorTerms(replica),
         rules);
   }
 }

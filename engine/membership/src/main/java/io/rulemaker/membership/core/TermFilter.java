@@ -62,9 +62,11 @@ public final class TermFilter {
     if (message instanceof MemberMessage.Hello hello) {
       return max(hello.votedTerm(), of(hello.version()));
     } else if (message instanceof MemberMessage.VoteRequest request) {
-      return max(request.term(), of(request.version()), request.statusTerm());
+      return max(request.term(), of(request.version()));
     } else if (message instanceof MemberMessage.VoteResponse vote) {
-      return max(of(vote.version()), vote.cibTerm(), vote.statusTerm(), of(vote.status()));
+      return max(of(vote.version()), vote.statusTerm());
+    } else if (message instanceof MemberMessage.FetchResponse state) {
+      return max(highestTermIn(state.vote()), of(state.status()));
     } else if (message instanceof MemberMessage.VoteRejection rejection) {
       return rejection.votedTerm();
     } else if (message instanceof MemberMessage.Heartbeat heartbeat) {

@@ -3,6 +3,8 @@ package io.rulemaker.membership.election;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.VotePending;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -34,10 +37,10 @@ public final class Election {
   private final long term;
   private final long startedMs;
   private final VoteRequest request;
-  private final Map<String, VoteResponse> votes = new LinkedHashMap<>();
+  private final StateFetcher fetcher;
   private final Map<String, VoteRejection> rejections = new LinkedHashMap<>();
 
-  /** The members that have reported in this round that they are persisting their vote. */
+  /** The members that have voted in this round, or have reported that they are about to. */
   private final Set<String> pending = new HashSet<>();
 
   /** The quorum that this member led when it began to campaign; empty if it led none. */
@@ -77,8 +80,8 @@ public final class Election {
     Invariant.check(
         term > disk.promised(), "a new term is higher than the last vote", term, disk.promised());
     this.startedMs = self.nowMs();
-    this.request =
-        new VoteRequest(term, disk.version(), member.replica().term(), member.replica().number());
+    this.request = new VoteRequest(term, disk.version());
+    this.fetcher = new StateFetcher(member);
     this.incumbents = incumbents;
   }
 
@@ -102,6 +105,7 @@ public final class Election {
     asked.clear();
     asked.addAll(view.others());
     out.sendAll(view.others(), request);
+    fetcher.beginRound();
     witness.requestVote(term);
   }
 
@@ -121,13 +125,21 @@ public final class Election {
   /** Returns the newest configuration among this member and the members that voted for it. */
   public MemberDocument newestDocument() {
     MemberDocument newest = disk.durable();
-    for (VoteResponse vote : votes.values()) {
-      if (vote.newerCib() != null
-          && vote.version().compareTo(ConfigurationVersion.of(newest)) > 0) {
-        newest = new MemberDocument(0, vote.cibTerm(), vote.newerCib());
+    for (FetchResponse state : fetcher.responses()) {
+      ConfigurationVersion version = state.vote().version();
+      if (state.cib() != null && version.compareTo(ConfigurationVersion.of(newest)) > 0) {
+        newest = new MemberDocument(0, version.writtenIn(), state.cib());
       }
     }
     return newest;
+  }
+
+  /** Returns the copies of the status that were fetched from the voters. */
+  List<StatusSnapshot> fetchedStatuses() {
+    return fetcher.responses().stream()
+        .map(FetchResponse::status)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   public long term() {
@@ -142,13 +154,14 @@ public final class Election {
     return startedMs;
   }
 
-  public Map<String, VoteResponse> votes() {
-    return votes;
+  /** Returns the votes that count, with the state of each voter, by node name. */
+  public Map<String, FetchResponse> votes() {
+    return fetcher.complete();
   }
 
   /** Returns the members that voted for this candidate, including itself. */
   Set<String> followers() {
-    Set<String> followers = new HashSet<>(votes.keySet());
+    Set<String> followers = new HashSet<>(votes().keySet());
     followers.add(self.name());
     return followers;
   }
@@ -207,10 +220,12 @@ public final class Election {
   }
 
   boolean hasPendingVotes() {
-    return !pending.isEmpty();
+    return !followers().containsAll(pending);
   }
 
-  /** Returns whether the votes that are still being persisted would complete a quorum. */
+  /**
+   * Returns whether the votes that are still being persisted or fetched would complete a quorum.
+   */
   boolean needsPendingVotes() {
     Set<String> votes = witness.with(followers(), term);
     votes.addAll(pending);
@@ -218,7 +233,7 @@ public final class Election {
   }
 
   public void handle(String sender, VotePending notice) {
-    if (notice.term() == term && view.members().contains(sender) && !votes.containsKey(sender)) {
+    if (notice.term() == term && view.members().contains(sender)) {
       pending.add(sender);
     }
   }
@@ -226,9 +241,17 @@ public final class Election {
   public void handle(String sender, VoteResponse vote) {
     if (vote.term() == term && view.members().contains(sender)) {
       rejections.remove(sender);
-      pending.remove(sender);
-      votes.put(sender, vote);
+      pending.add(sender);
+      fetcher.handleVote(sender, vote);
       memberDefected |= loyalMembers.remove(sender);
+    }
+  }
+
+  /** Handles the state of a voter, unless a rejection has overtaken it. */
+  public void handle(String sender, FetchResponse state) {
+    boolean withdrawn = rejections.containsKey(sender) || loyalMembers.contains(sender);
+    if (state.vote().term() == term && view.members().contains(sender) && !withdrawn) {
+      fetcher.handleResponse(sender, state);
     }
   }
 
@@ -240,7 +263,7 @@ public final class Election {
   public void handle(String sender, VoteRejection rejection) {
     if (rejection.term() == term && view.members().contains(sender)) {
       view.observeTerm(rejection.votedTerm());
-      votes.remove(sender);
+      fetcher.removeIf(sender::equals);
       pending.remove(sender);
       if (rejection.votedTerm() > term || !followsLostLeader(rejection)) {
         rejections.put(sender, rejection);
@@ -261,14 +284,14 @@ public final class Election {
    * lost its leader since then.
    */
   public void handleHello(String member) {
-    if (requested && view.members().contains(member) && !votes.containsKey(member)) {
+    if (requested && view.members().contains(member) && !votes().containsKey(member)) {
       out.send(member, request);
     }
   }
 
   /** Drops the responses of disconnected members, and asks newly connected members to vote. */
   public void handleViewChange() {
-    votes.keySet().retainAll(view.members());
+    fetcher.removeIf(voter -> !view.members().contains(voter));
     rejections.keySet().retainAll(view.members());
     pending.retainAll(view.members());
     asked.retainAll(view.members());
@@ -287,7 +310,7 @@ public final class Election {
    */
   boolean isComplete() {
     Set<String> awaited = new HashSet<>(view.others());
-    awaited.removeAll(votes.keySet());
+    awaited.removeAll(votes().keySet());
     awaited.removeIf(this::isRejectionFinal);
     return requested
         && awaited.isEmpty()

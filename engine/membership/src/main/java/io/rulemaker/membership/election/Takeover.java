@@ -7,11 +7,11 @@ import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.status.LockedHistories;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
-import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -29,7 +29,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -50,7 +49,7 @@ public final class Takeover {
   private final MemberView view;
   private final Quorum quorum;
   private final Reports localReports;
-  private final Map<String, VoteResponse> votes;
+  private final Map<String, FetchResponse> votes;
   private final List<StatusSnapshot> sources = new ArrayList<>();
   private final Map<String, NodeSnapshot> absent = new LinkedHashMap<>();
   private final List<Element> histories = new ArrayList<>();
@@ -79,10 +78,7 @@ public final class Takeover {
     this.document = won.newestDocument();
     this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
     sources.add(member.replica().copy());
-    votes.values().stream()
-        .map(VoteResponse::status)
-        .filter(Objects::nonNull)
-        .forEach(sources::add);
+    sources.addAll(won.fetchedStatuses());
     this.newest = newest(source -> true).orElseThrow();
     this.newestQuorate = newest(Takeover::isQuorate).orElse(newest);
     this.events = EventReplica.mostAuthoritative(sources);
@@ -93,14 +89,23 @@ public final class Takeover {
         member.localActions().pendingKeys(),
         localReports.unacknowledged());
     votes.forEach(
-        (node, vote) ->
+        (node, state) ->
             mergeFollower(
-                node, vote.instance(), vote.statusTerm(), vote.pendingActions(), vote.reports()));
+                node,
+                state.vote().instance(),
+                state.vote().statusTerm(),
+                state.pendingActions(),
+                state.reports()));
     findAbsentMembers();
   }
 
-  /** Returns the votes of the followers, by node name. */
-  public Map<String, VoteResponse> votes() {
+  /** Returns the known copies of the status from earlier terms. */
+  public List<StatusSnapshot> sources() {
+    return sources;
+  }
+
+  /** Returns the vote and the state of each follower, by node name. */
+  public Map<String, FetchResponse> votes() {
     return votes;
   }
 
@@ -296,7 +301,7 @@ public final class Takeover {
    */
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
-    votes.values().forEach(vote -> instances.add(vote.instance()));
+    votes.values().forEach(state -> instances.add(state.vote().instance()));
     return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
   }
 
@@ -314,14 +319,15 @@ public final class Takeover {
         .forEach(all::add);
     all.add(new ReportAck(self.name(), self.instance(), localReports.acknowledged()));
     votes.forEach(
-        (node, vote) -> all.add(new ReportAck(node, vote.instance(), vote.acknowledged())));
+        (node, state) ->
+            all.add(new ReportAck(node, state.vote().instance(), state.acknowledged())));
     return all;
   }
 
   /** Returns the followers, possibly including this member, that were asked to shut down. */
   public List<String> leavingFollowers() {
     List<String> leaving = new ArrayList<>(votes.keySet());
-    leaving.removeIf(node -> !votes.get(node).leaving());
+    leaving.removeIf(node -> !votes.get(node).vote().leaving());
     if (self.isLeaving()) {
       leaving.add(self.name());
     }
@@ -332,7 +338,7 @@ public final class Takeover {
   public Map<String, List<Report>> reports() {
     Map<String, List<Report>> reports = new LinkedHashMap<>();
     reports.put(self.name(), localReports.unacknowledged());
-    votes.forEach((node, vote) -> reports.put(node, vote.reports()));
+    votes.forEach((node, state) -> reports.put(node, state.reports()));
     return reports;
   }
 }

@@ -309,7 +309,10 @@ public final class ExecutorNode implements Participant {
    * have changed while this node was disconnected.
    */
   private void requestMemberList() {
-    MemberMessage.RegisterExecutor registration = registration(disk.durable().promised());
+    sendToMembers(registration(disk.durable().promised()));
+  }
+
+  private void sendToMembers(MemberMessage.RegisterExecutor registration) {
     view.stream().filter(members::has).forEach(member -> out.send(member, registration));
   }
 
@@ -326,8 +329,8 @@ public final class ExecutorNode implements Participant {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > isolationTimeoutMs()) {
         // This node has already accepted a higher term than the sender's, but has no leader in that
-        // term. Report the term so that the sender starts a re-election.
-        out.send(sender, registration(disk.promised()));
+        // term. Report it to all members, so that the next election has a higher term.
+        sendToMembers(registration(disk.promised()));
       }
       return;
     }

@@ -112,7 +112,9 @@ final class ActionDispatcher {
     if (node.equals(self.name())) {
       localActions.perform(action);
     } else {
-      out.send(node, view.isMember(node) ? action : forExecutor(action));
+      out.send(
+          node,
+          view.isMember(node) ? term.followers().dispatchTo(node, action) : forExecutor(action));
     }
   }
 

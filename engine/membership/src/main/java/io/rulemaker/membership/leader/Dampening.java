@@ -58,6 +58,15 @@ final class Dampening {
     return byName.size() >= MAX_PENDING_FOR_USERS;
   }
 
+  /** Returns the pending changes of a node. */
+  List<AttributeChanged> pendingOf(String node) {
+    return byName.values().stream()
+        .map(byNode -> byNode.get(node))
+        .filter(Objects::nonNull)
+        .map(PendingChange::change)
+        .toList();
+  }
+
   /**
    * Delays a change, replacing any pending change of the same attribute on the same node. A
    * repeated value does not restart the delay, because agents such as ping send their value in

@@ -5,9 +5,12 @@ import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.FetchRequest;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.RegisterExecutor;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
+import io.rulemaker.membership.MemberMessage.StatusScope;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -27,7 +30,9 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Admits a member or an executor as a follower of an established leader. */
 public final class FollowerAdmission {
@@ -52,6 +57,12 @@ public final class FollowerAdmission {
 
   /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
   private final boolean assumesNodesDown;
+
+  /** The members whose state was requested, and that have not been admitted since. */
+  private final Map<String, Fetch> fetches = new HashMap<>();
+
+  /** The number of the first request to a member, and the time of the last one in ms. */
+  private record Fetch(long firstNumber, long sentMs) {}
 
   FollowerAdmission(
       LeaderContext leader,
@@ -82,29 +93,47 @@ public final class FollowerAdmission {
     this.assumesNodesDown = !leader.start().assumedDown().isEmpty();
   }
 
-  /** Admits a member whose vote arrives after the election has ended. */
-  public void admit(String node, VoteResponse vote) {
-    // Do not admit a member whose removal is almost complete, because it would then be lost and
-    // fenced.
-    if (vote.term() != term.number() || !term.isActive() || memberChanges.isRemovalFinal(node)) {
-      return;
-    }
-    if (vote.instance().equals(term.followers().instance(node))) {
-      // The node is a follower already. If its status is from this term, it had lost contact with
-      // this leader. Otherwise it has answered a repeated vote request, and the status is on its
-      // way.
-      if (vote.statusTerm() == term.number() && vote.statusNumber() < replica.number()) {
-        sendStatus(node);
+  /** Requests the state of a member whose vote arrives after the election has ended. */
+  public void handleVote(String node, VoteResponse vote) {
+    Fetch open = fetches.get(node);
+    if (isAdmissible(node, vote)) {
+      if (open == null || self.nowMs() - open.sentMs() >= self.leaseMs()) {
+        long number = out.nextRequestId();
+        fetches.put(node, new Fetch(open == null ? number : open.firstNumber(), self.nowMs()));
+        StatusScope scope = JoinEvaluation.requiredStatus(vote);
+        out.send(node, new FetchRequest(term.number(), number, /* configuration= */ false, scope));
       }
+    } else if (vote.statusTerm() == term.number() && vote.statusNumber() < replica.number()) {
+      sendStatus(node); // A follower had lost contact with this leader.
+    }
+  }
+
+  /**
+   * Returns whether a voter may become a follower. One whose removal is almost complete would be
+   * lost and fenced. A quarantined one votes again after each heartbeat, and is admitted later.
+   */
+  private boolean isAdmissible(String node, VoteResponse vote) {
+    return vote.term() == term.number()
+        && term.isActive()
+        && !memberChanges.isRemovalFinal(node)
+        && !vote.instance().equals(term.followers().instance(node))
+        && (term.followers().has(node) || !fencings.isQuarantined(node));
+  }
+
+  /**
+   * Admits a member, unless its state was requested before an earlier admission. The request
+   * follows all actions on the bus, so the state includes every action that will ever run there.
+   */
+  public void admit(String node, FetchResponse state) {
+    Fetch open = fetches.get(node);
+    VoteResponse vote = state.vote();
+    if (open == null || state.number() < open.firstNumber() || !isAdmissible(node, vote)) {
       return;
     }
-    if (!term.followers().has(node) && fencings.isQuarantined(node)) {
-      // The node votes again after each heartbeat, so it is admitted once the quarantine ends.
-      return;
-    }
+    fetches.remove(node);
     JoinEvaluation joining =
         new JoinEvaluation(
-            disk, quorum, replica, term, committed.version(), assumesNodesDown, node, vote);
+            disk, quorum, replica, term, committed.version(), assumesNodesDown, node, state);
     if (joining.lacksStatus()) {
       term.heartbeats().invite(node, vote.instance());
       return;
@@ -118,12 +147,13 @@ public final class FollowerAdmission {
       fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
     term.followers().add(node, vote, Followers.LONG_AGO_MS);
-    registry.admit(node, vote);
+    term.snapshots().forget(node);
+    registry.admit(node, state);
     quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
     partition.count();
     // If quorum depends on the new follower, defer work until its first heartbeat response.
     term.checkLease();
-    reports.recordProcessedReports(node, vote);
+    reports.recordProcessedReports(node, state);
     out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
     schedule(node, vote.instance(), () -> completeAdmission(node, joining, vote));
   }
@@ -162,7 +192,8 @@ public final class FollowerAdmission {
   }
 
   private void completeAdmission(String node, JoinEvaluation joining, VoteResponse vote) {
-    List<Event> events = eventsOf(node, joining.history(), vote.leaving(), vote.reports());
+    List<Event> events =
+        eventsOf(node, joining.history(), vote.leaving(), joining.state().reports());
     introduce(
         node,
         events,
@@ -240,7 +271,7 @@ public final class FollowerAdmission {
 
   void sendStatus(String node) {
     if (term.followers().isIntroduced(node)) {
-      out.send(node, new MemberMessage.FullStatus(replica.copy()));
+      term.snapshots().sendStatus(node, replica.fullStatus());
     }
   }
 }

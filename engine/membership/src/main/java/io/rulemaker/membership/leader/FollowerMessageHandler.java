@@ -1,19 +1,24 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.DuplicateFilter;
+import io.rulemaker.membership.core.ExecutorTerms;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Handles the messages that a leader receives from members and executors. */
@@ -21,6 +26,8 @@ public final class FollowerMessageHandler {
   private final Outbox out;
   private final MemberView view;
   private final DuplicateFilter forwarded;
+  private final ExecutorTerms executorTerms;
+  private final LeaderController control;
   private final Term term;
   private final PolicySelector policies;
   private final WatchdogPromises promises;
@@ -31,6 +38,9 @@ public final class FollowerMessageHandler {
   private final FollowerAdmission admission;
   private final Readmission readmission;
   private final CommandHandler commands;
+
+  /** The executors whose higher term was reported as implausible. */
+  private final Set<String> distrusted = new HashSet<>();
 
   FollowerMessageHandler(
       LeaderContext leader,
@@ -43,6 +53,8 @@ public final class FollowerMessageHandler {
     this.out = leader.member().out();
     this.view = leader.member().view();
     this.forwarded = leader.member().forwarded();
+    this.executorTerms = leader.member().executorTerms();
+    this.control = leader.control();
     this.term = leader.term();
     this.policies = leader.policies();
     this.promises = leader.promises();
@@ -80,11 +92,25 @@ public final class FollowerMessageHandler {
     if (registration.term() <= term.number()) {
       admission.admit(sender, registration);
     } else if (term.quorate()) {
-      // The executor has accepted a higher term and rejects this leader, so start a new term.
-      view.observeTerm(registration.term());
-      partition.requestNewTerm();
+      handleHigherTerm(sender, registration.term());
     } else if (term.followers().executors().contains(sender)) {
       partition.drop(List.of(sender)); // It follows the leader of another partition.
+    }
+  }
+
+  /** Handles an executor that rejects this leader. The next term will be higher than its own. */
+  private void handleHigherTerm(String executor, long accepted) {
+    view.observeTerm(accepted);
+    if (!term.hasConfirmedQuorum()) {
+      return; // This leader may have been replaced. If not, the executor repeats its request.
+    }
+    if (executorTerms.tryBelieve(executor)) {
+      partition.requestNewTerm();
+    } else if (distrusted.add(executor)) {
+      String text =
+          "Executor '%s' rejects the leader because it claims to have accepted the higher term %d. If that host is not compromised, restart the service on the leader";
+      control.note(text.formatted(executor, accepted), () -> view.executors().contains(executor));
+      loop.publish();
     }
   }
 
@@ -92,8 +118,16 @@ public final class FollowerMessageHandler {
     Consumer<Reply> client =
         reply -> out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
     Optional<Reply> denial =
-        view.isMember(sender) ? Optional.empty() : ExecutorAccess.denial(sender, request.command());
+        view.isMember(sender) ? Optional.empty() : executorDenial(sender, request.command());
     denial.ifPresentOrElse(client, () -> commands.handle(request.command(), client));
+  }
+
+  private Optional<Reply> executorDenial(String executor, Command command) {
+    return ExecutorAccess.denial(executor, command)
+        .or(
+            () ->
+                ExecutorAccess.quotaDenial(
+                    command, control.cib(), commands.dampening().pendingOf(executor)));
   }
 
   private void handleHeartbeatResponse(String sender, MemberMessage.HeartbeatResponse response) {
@@ -126,6 +160,9 @@ public final class FollowerMessageHandler {
     } else if (message instanceof MemberMessage.LeaveRequest request
         && request.term() == term.number()) {
       loop.handleLeaveRequest(sender, request.instance(), request.holds());
+    } else if (message instanceof MemberMessage.SnapshotProbeResponse response
+        && response.term() == term.number()) {
+      term.snapshots().handleProbeResponse(sender, response.number());
     } else if (message instanceof MemberMessage.Resync) {
       admission.sendStatus(sender);
     }

@@ -2,7 +2,9 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
+import io.rulemaker.membership.MemberMessage.StatusScope;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.Quorum;
@@ -28,7 +30,7 @@ record JoinEvaluation(
     ConfigurationVersion version,
     boolean assumesNodesDown,
     String node,
-    VoteResponse vote) {
+    FetchResponse state) {
   /**
    * Returns whether admitting the node requires a new election, because the node has newer state
    * than the leader. Newer state is either a newer configuration, or a more recently confirmed
@@ -38,22 +40,23 @@ record JoinEvaluation(
    *     fenced
    */
   boolean needsNewTerm(List<String> beingFenced) {
+    VoteResponse vote = state.vote();
     if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
       return true;
     }
     if (assumesNodesDown && vote.statusTerm() > 0) {
       return vote.statusTerm() != term.number();
     }
-    if (vote.status() == null || vote.statusTerm() == term.number()) {
+    if (state.status() == null || vote.statusTerm() == term.number()) {
       return false;
     }
-    for (NodeSnapshot copy : vote.status().nodes()) {
+    for (NodeSnapshot copy : state.status().nodes()) {
       boolean absent = !copy.name().equals(node) && !term.followers().has(copy.name());
       boolean irrelevant =
           term.quorate()
               && (beingFenced.contains(copy.name())
                   || Takeover.isIrrelevant(
-                      quorum, disk.durable().cib(), vote.status(), copy.name()));
+                      quorum, disk.durable().cib(), state.status(), copy.name()));
       // An executor's status is verified when it registers.
       if (absent && !irrelevant && !ExecutorNodes.isExecutor(copy.head()) && isMoreReliable(copy)) {
         return true;
@@ -67,16 +70,20 @@ record JoinEvaluation(
     return known == null || NodeSnapshot.BY_CONFIRMATION.compare(copy, known.copy()) > 0;
   }
 
-  /**
-   * Returns whether the vote omits the node's status although the leader needs it. This happens if
-   * the vote answers an earlier vote request.
-   */
+  /** Returns the part of a voter's status that a leader needs to admit it in the vote's term. */
+  static StatusScope requiredStatus(VoteResponse vote) {
+    boolean known = vote.statusTerm() == 0 || vote.statusTerm() == vote.term();
+    return known ? StatusScope.NONE : StatusScope.OWN_HISTORIES;
+  }
+
+  /** Returns whether the status is missing, because the request was meant for another instance. */
   boolean lacksStatus() {
-    return vote.statusTerm() > 0 && vote.statusTerm() != term.number() && vote.status() == null;
+    return state.status() == null && requiredStatus(state.vote()) != StatusScope.NONE;
   }
 
   /** Returns the node's {@code node_state} with its history, or null if it must be probed. */
   Element history() {
+    VoteResponse vote = state.vote();
     if (vote.statusTerm() == 0) {
       return null;
     }
@@ -84,7 +91,7 @@ record JoinEvaluation(
       // The node is rejoining in the same term, so this leader still has its history.
       return replica.unlessDown(node).map(this::delivered).orElse(null);
     }
-    List<NodeSnapshot> copies = vote.status() == null ? List.of() : vote.status().nodes();
+    List<NodeSnapshot> copies = state.status() == null ? List.of() : state.status().nodes();
     return copies.stream()
         .filter(copy -> node.equals(copy.name()))
         .findFirst()
@@ -94,6 +101,6 @@ record JoinEvaluation(
 
   private Element delivered(NodeSnapshot copy) {
     return UndeliveredActions.without(
-        copy, UndeliveredActions.known(vote.pendingActions(), vote.reports()));
+        copy, UndeliveredActions.known(state.pendingActions(), state.reports()));
   }
 }

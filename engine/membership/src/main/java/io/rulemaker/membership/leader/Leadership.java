@@ -25,6 +25,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.InitialStatuses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A member's leadership in one term: begins and ends it, and routes inputs to the components that
@@ -70,7 +71,8 @@ public record Leadership(
     if (replication.idle()) {
       start
           .votes()
-          .forEach((node, vote) -> replication.progress().sendCibIfStale(node, vote.version()));
+          .forEach(
+              (node, state) -> replication.progress().sendCibIfStale(node, state.vote().version()));
       replication.requestHousekeeping();
     }
     loop.updateRegistry();
@@ -83,7 +85,9 @@ public record Leadership(
       member().disk().store(document.writtenIn(), document.cib(), problem -> {});
     }
     QuorumCounter counter = member().quorum().counter();
-    start.votes().forEach((node, vote) -> counter.setAllMembersSeen(node, vote.allMembersSeen()));
+    start
+        .votes()
+        .forEach((node, state) -> counter.setAllMembersSeen(node, state.vote().allMembersSeen()));
     member().quorum().adopt(document);
     LocalNode self = member().self();
     self.lease().use(self.lossDetection(document.cib()), self.nowMs());
@@ -101,14 +105,15 @@ public record Leadership(
   }
 
   private void sendInitialStatus(Takeover start) {
-    StatusSnapshot own = member().replica().copy();
+
     StatusSnapshot status =
         context.control().startPublishing(start.before(), replication.isSettled());
     Followers followers = term().followers();
     followers.names().forEach(followers::markIntroduced);
     context.promises().collectFromNewFollowers();
+    InitialStatuses messages = new InitialStatuses(status, start.sources());
     for (String node : followers.others()) {
-      member().out().send(node, InitialStatuses.forVoter(status, start.votes().get(node), own));
+      term().snapshots().sendStatus(node, messages.forVoter(start.votes().get(node).vote()));
     }
     member().localReports().acknowledged(member().replica().acknowledgements());
   }
@@ -163,6 +168,7 @@ public record Leadership(
     for (String node : promises.extendToLossDetection()) {
       promises.extendInStatus(node).ifPresent(loop::submitPromise);
     }
+    term().snapshots().probeAll(term().followers().others());
     replication.progress().resend();
     LocalNode self = member().self();
     member().out().timer(Timers.HEARTBEAT, self.lease().heartbeatMs(self.nowMs()));
@@ -176,10 +182,6 @@ public record Leadership(
     return term().isLeaseUnconfirmed();
   }
 
-  public void handleViewChange() {
-    partition.handleViewChange();
-  }
-
   /** Handles the completion of a write to the leader's own disk. */
   public void handleLocalWrite() {
     if (replication.progress().pollLocalAcknowledgement()) {
@@ -188,16 +190,22 @@ public record Leadership(
   }
 
   /**
-   * Returns a copy of the CIB for clients, including the root attributes that the controller's copy
-   * lacks.
+   * Captures the CIB for clients without its status, including the root attributes that the
+   * controller's copy lacks. The result builds a new copy on any thread.
    */
-  public Element cibForClients() {
+  public Supplier<Element> captureConfiguration() {
     Element committed = context.committed().cib();
-    Element cib = context.control().cib().copy();
-    context.policies().known().writeTo(cib);
-    UnconfirmedChange.copy(committed, cib);
-    Members.copy(committed, cib);
-    return cib.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
+    Element root = context.control().cib().copyWithoutChildren();
+    context.policies().known().writeTo(root);
+    UnconfirmedChange.copy(committed, root);
+    Members.copy(committed, root);
+    root.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
+    Element configuration = context.control().sharedConfiguration();
+    return () -> {
+      Element cib = root.copy();
+      cib.add(configuration.copy());
+      return cib;
+    };
   }
 
   /** Returns whether this node is shutting down and its resources have stopped. */

@@ -123,12 +123,6 @@ public final class Partition {
     dropOverdue();
   }
 
-  /** Drops the followers that are no longer connected, and sends a heartbeat. */
-  public void handleViewChange() {
-    dropDisconnected();
-    term.broadcastHeartbeat();
-  }
-
   /** Drops the members and executors that are no longer connected. */
   public void dropDisconnected() {
     List<String> disconnected = new ArrayList<>(term.followers().others());

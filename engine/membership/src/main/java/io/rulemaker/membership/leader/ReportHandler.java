@@ -4,9 +4,10 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
-import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.AlertSource;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -64,8 +65,8 @@ public final class ReportHandler {
   }
 
   /** Records which of a follower's reports earlier leaders have already processed. */
-  void recordProcessedReports(String node, VoteResponse vote) {
-    publisher.acknowledge(new ReportAck(node, vote.instance(), vote.acknowledged()));
+  void recordProcessedReports(String node, FetchResponse state) {
+    publisher.acknowledge(new ReportAck(node, state.vote().instance(), state.acknowledged()));
   }
 
   /** Returns the events that no leader has processed yet, except invalid fencing results. */
@@ -155,13 +156,15 @@ public final class ReportHandler {
   }
 
   /**
-   * Acknowledges a report. Returns false if it comes from an executor and concerns another node.
+   * Acknowledges a report. Returns false if it comes from an executor and concerns another node or
+   * exceeds its quota.
    */
   private boolean accept(String node, Report report) {
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
     if (!view.isMember(node)) {
       acknowledgements.recordReport(node);
-      if (!report.isAbout(node)) {
+      if (!report.isAbout(node)
+          || ExecutorAccess.quotaDenial(report.event(), control.cib(), List.of()).isPresent()) {
         return false;
       }
       alerts.operation(report.event());

@@ -1,6 +1,8 @@
 package io.rulemaker.membership.lease;
 
+import io.rulemaker.controller.Effect;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.LocalNode;
@@ -126,6 +128,14 @@ public final class Followers {
       follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
       follower.respondedMs = Math.max(follower.respondedMs, response.respondedMs());
     }
+  }
+
+  /** Wraps an operation for a member, with the deadline that a heartbeat would have now. */
+  public Dispatch dispatchTo(String node, Effect.PerformOperation action) {
+    Follower follower = members.get(node);
+    return follower == null
+        ? new Dispatch(action, null, Long.MIN_VALUE)
+        : new Dispatch(action, follower.instance, follower.respondedMs + 2 * self.leaseMs());
   }
 
   /** Returns when each other member last responded, in ms on its own clock, by service instance. */

@@ -23,6 +23,7 @@ public final class Term {
   private final long number;
   private final Followers followers;
   private final Heartbeats heartbeats;
+  private final SnapshotSender snapshots;
   private final LeaseGuard guard = new LeaseGuard();
   private boolean quorate;
   private long quorateSinceMs = Long.MAX_VALUE;
@@ -45,6 +46,7 @@ public final class Term {
     this.witness = member.witness();
     this.number = number;
     this.followers = followers;
+    this.snapshots = new SnapshotSender(out, number);
     this.heartbeats = new Heartbeats(member, number, followers, committed, fencings);
   }
 
@@ -58,6 +60,10 @@ public final class Term {
 
   public Heartbeats heartbeats() {
     return heartbeats;
+  }
+
+  public SnapshotSender snapshots() {
+    return snapshots;
   }
 
   public LeaseGuard guard() {

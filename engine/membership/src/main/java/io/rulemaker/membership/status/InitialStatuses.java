@@ -2,13 +2,14 @@ package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.FullStatus;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -17,33 +18,40 @@ import java.util.stream.IntStream;
  * again would keep all members busy at the moment of a failover.
  */
 public final class InitialStatuses {
-  private InitialStatuses() {}
+  private final FullStatus full;
+  private final List<InitialStatus> abridged;
 
   /**
-   * Returns the message for a voter, which is the full status if the voter's copy is unknown.
+   * Prepares the messages. Voters with the same copy share one, so that it is encoded only once.
    *
-   * @param own the leader's copy at the time of the election
+   * @param bases the copies from earlier terms that the leader has
    */
-  public static MemberMessage forVoter(
-      StatusSnapshot status, VoteResponse vote, StatusSnapshot own) {
-    StatusSnapshot base = vote.status() == null ? own : vote.status();
-    boolean known = vote.statusTerm() == base.term() && vote.statusNumber() == base.number();
-    return known ? abridge(status, base) : new MemberMessage.FullStatus(status);
+  public InitialStatuses(StatusSnapshot status, List<StatusSnapshot> bases) {
+    this.full = new FullStatus(status);
+    this.abridged = bases.stream().map(base -> abridge(status, base)).toList();
+  }
+
+  /** Returns the message for a voter, which is the full status if the voter's copy is unknown. */
+  public MemberMessage forVoter(VoteResponse vote) {
+    for (InitialStatus message : abridged) {
+      if (message.baseTerm() == vote.statusTerm() && message.baseNumber() == vote.statusNumber()) {
+        return message;
+      }
+    }
+    return full;
   }
 
   /** Omits the histories of each node for which {@code base} has the same histories. */
   private static InitialStatus abridge(StatusSnapshot status, StatusSnapshot base) {
-    List<NodeSnapshot> nodes = new ArrayList<>();
-    List<String> unchanged = new ArrayList<>();
-    for (NodeSnapshot node : status.nodes()) {
-      if (same(node.histories(), histories(base, node.name()))) {
-        unchanged.add(node.name());
-        nodes.add(withHistories(node, List.of()));
-      } else {
-        nodes.add(node);
-      }
-    }
-    return new InitialStatus(withNodes(status, nodes), base.term(), base.number(), unchanged);
+    List<String> unchanged =
+        status.nodes().stream()
+            .filter(node -> same(node.histories(), histories(base, node.name())))
+            .map(NodeSnapshot::name)
+            .toList();
+    StatusSnapshot rest =
+        status.mapNodes(
+            node -> unchanged.contains(node.name()) ? node.withHistories(List.of()) : node);
+    return new InitialStatus(rest, base.term(), base.number(), unchanged);
   }
 
   /** Returns the complete status, or nothing if the message refers to a different {@code base}. */
@@ -51,12 +59,12 @@ public final class InitialStatuses {
     if (message.baseTerm() != base.term() || message.baseNumber() != base.number()) {
       return Optional.empty();
     }
-    List<NodeSnapshot> nodes = new ArrayList<>();
-    for (NodeSnapshot node : message.status().nodes()) {
-      boolean unchanged = message.unchangedNodes().contains(node.name());
-      nodes.add(unchanged ? withHistories(node, histories(base, node.name())) : node);
-    }
-    return Optional.of(withNodes(message.status(), nodes));
+    UnaryOperator<NodeSnapshot> complete =
+        node ->
+            message.unchangedNodes().contains(node.name())
+                ? node.withHistories(histories(base, node.name()))
+                : node;
+    return Optional.of(message.status().mapNodes(complete));
   }
 
   private static List<Element> histories(StatusSnapshot status, String node) {
@@ -70,25 +78,5 @@ public final class InitialStatuses {
   private static boolean same(List<Element> left, List<Element> right) {
     return left.size() == right.size()
         && IntStream.range(0, left.size()).allMatch(i -> left.get(i).contentEquals(right.get(i)));
-  }
-
-  private static NodeSnapshot withHistories(NodeSnapshot node, List<Element> histories) {
-    return new NodeSnapshot(
-        node.head(), node.attributes(), histories, node.confirmedTerm(), node.confirmedNumber());
-  }
-
-  private static StatusSnapshot withNodes(StatusSnapshot status, List<NodeSnapshot> nodes) {
-    return new StatusSnapshot(
-        status.term(),
-        status.number(),
-        status.root(),
-        nodes,
-        status.tickets(),
-        status.acknowledgements(),
-        status.notes(),
-        status.fencings(),
-        status.settled(),
-        status.findings(),
-        status.events());
   }
 }

@@ -39,10 +39,11 @@ public final class StatusPublisher {
   private final StatusReplica replica;
   private final long term;
   private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
+  private final Map<String, ReportAck> unpublishedAcknowledgements = new LinkedHashMap<>();
   private final Map<String, HistoryTracker> trackers = new HashMap<>();
   private final Notes notes = new Notes();
   private Element root = new Element("root");
-  private boolean processedReportsChanged;
+
   private List<Reply.Fencing> fencings;
   private Reply.Findings findings;
 
@@ -61,7 +62,7 @@ public final class StatusPublisher {
   public void acknowledge(ReportAck report) {
     if (!hasProcessed(report)) {
       acknowledgements.put(report.node(), report);
-      processedReportsChanged = true;
+      unpublishedAcknowledgements.put(report.node(), report);
     }
   }
 
@@ -112,7 +113,7 @@ public final class StatusPublisher {
 
     fencings = null;
     findings = null;
-    processedReportsChanged = false;
+    unpublishedAcknowledgements.clear();
     update.removedNodes().forEach(trackers::remove);
     replica.apply(update);
   }
@@ -134,7 +135,7 @@ public final class StatusPublisher {
             && update.fencings() == null
             && update.findings() == null
             && update.events() == null
-            && !processedReportsChanged
+            && update.acknowledgements().isEmpty()
             && settled == replica.settled()
             && update.root().contentEquals(root);
     if (unchanged) {
@@ -159,7 +160,7 @@ public final class StatusPublisher {
         nodes,
         removed.stream().filter(name -> replica.node(name) != null).toList(),
         sameTickets ? null : tickets.copy(),
-        List.copyOf(acknowledgements.values()),
+        List.copyOf(unpublishedAcknowledgements.values()),
         notesNow.equals(replica.notes()) ? null : notesNow,
         fencings,
         settled,

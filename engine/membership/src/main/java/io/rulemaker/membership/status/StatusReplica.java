@@ -3,13 +3,16 @@ package io.rulemaker.membership.status;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.FullStatus;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +31,17 @@ public final class StatusReplica {
   private long number;
   private Element root = new Element("root");
   private Element tickets;
-  private List<ReportAck> acknowledgements = List.of();
+  private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
   private List<Reply.Fencing> fencings = List.of();
   private List<String> notes = List.of();
   private boolean settled;
   private Reply.Findings findings = Reply.Findings.NONE;
+
+  /** The snapshot of the current version; null until it is needed. */
+  private FullStatus snapshot;
+
+  /** The snapshots of the nodes that have not changed since theirs was taken, by name. */
+  private final Map<String, NodeSnapshot> nodeSnapshots = new HashMap<>();
 
   /** The status of one node: a {@link NodeSnapshot} whose histories are indexed by id. */
   public record NodeEntry(
@@ -73,7 +82,7 @@ public final class StatusReplica {
   }
 
   public List<ReportAck> acknowledgements() {
-    return acknowledgements;
+    return List.copyOf(acknowledgements.values());
   }
 
   EventReplica events() {
@@ -109,12 +118,15 @@ public final class StatusReplica {
         copy.term(),
         copy.number());
     nodes.clear();
+    nodeSnapshots.clear();
+    snapshot = null;
 
     term = copy.term();
     number = copy.number();
     root = copy.root();
     tickets = copy.tickets();
-    acknowledgements = copy.acknowledgements();
+    acknowledgements.clear();
+    copy.acknowledgements().forEach(each -> acknowledgements.put(each.node(), each));
     fencings = copy.fencings();
     settled = copy.settled();
     findings = copy.findings();
@@ -142,7 +154,7 @@ public final class StatusReplica {
     term = newTerm;
     number = 0;
     tickets = null;
-    acknowledgements = List.of();
+    acknowledgements.clear();
     settled = false;
   }
 
@@ -162,7 +174,8 @@ public final class StatusReplica {
     term = update.term();
     number = update.number();
     root = update.root();
-    acknowledgements = update.acknowledgements();
+    snapshot = null;
+    update.acknowledgements().forEach(each -> acknowledgements.put(each.node(), each));
     settled = update.settled();
     if (update.tickets() != null) {
       tickets = update.tickets();
@@ -180,11 +193,13 @@ public final class StatusReplica {
       notes = update.notes();
     }
     update.removedNodes().forEach(nodes::remove);
+    update.removedNodes().forEach(nodeSnapshots::remove);
     update.nodes().forEach(this::apply);
   }
 
   private void apply(NodeChange change) {
     String name = change.head().get("uname");
+    nodeSnapshots.remove(name);
     Map<String, Element> histories =
         nodes.containsKey(name) ? nodes.get(name).histories() : new LinkedHashMap<>();
     change.removedHistories().forEach(histories::remove);
@@ -199,34 +214,44 @@ public final class StatusReplica {
             change.confirmedNumber()));
   }
 
+  /** Returns an immutable snapshot, which shares its elements with this replica. */
   public StatusSnapshot copy() {
-    return new StatusSnapshot(
-        term,
-        number,
-        root,
-        nodes.values().stream().map(NodeEntry::copy).toList(),
-        tickets,
-        acknowledgements,
-        notes,
-        fencings,
-        settled,
-        findings,
-        events.all());
+    return fullStatus().status();
   }
 
-  /**
-   * Returns a copy of {@code configured} with this status added. The argument must have no status
-   * section.
-   */
-  public Element withStatus(Element configured) {
-    Element cib = configured.copy();
-    applyRoot(root, cib);
-    Element status = cib.getOrCreateChild("status");
-    nodes.values().forEach(entry -> status.add(stateOf(entry.copy())));
-    if (tickets != null) {
-      status.add(tickets.copy());
+  /** Returns the same message until the status changes, so that it is encoded only once. */
+  public FullStatus fullStatus() {
+    if (snapshot == null) {
+      List<NodeSnapshot> all = new ArrayList<>();
+      nodes.forEach(
+          (name, node) -> all.add(nodeSnapshots.computeIfAbsent(name, any -> node.copy())));
+      snapshot =
+          new FullStatus(
+              new StatusSnapshot(
+                  term,
+                  number,
+                  root,
+                  all,
+                  tickets,
+                  acknowledgements(),
+                  notes,
+                  fencings,
+                  settled,
+                  findings,
+                  events.all()));
     }
-    EventReplica.addTo(status, events.all());
+    return snapshot;
+  }
+
+  /** Adds a copy of a status to a CIB that has no status section, and returns that CIB. */
+  public static Element addStatus(Element cib, StatusSnapshot source) {
+    applyRoot(source.root(), cib);
+    Element status = cib.getOrCreateChild("status");
+    source.nodes().forEach(node -> status.add(stateOf(node)));
+    if (source.tickets() != null) {
+      status.add(source.tickets().copy());
+    }
+    EventReplica.addTo(status, source.events());
     return cib;
   }
 

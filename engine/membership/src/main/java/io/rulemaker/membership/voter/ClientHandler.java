@@ -2,6 +2,8 @@ package io.rulemaker.membership.voter;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.Voting;
@@ -19,6 +21,7 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Answers the commands of this member's clients, or passes them to the leader. */
 final class ClientHandler {
@@ -66,7 +69,10 @@ final class ClientHandler {
 
   void handle(long request, Command command) {
     if (command instanceof Command.Query) {
-      requests.reply(request, clusterState(new Voting(recovery.members(), witness.verdict())));
+      out.add(
+          new MemberOutput.BuildReply(
+              captureState(new Voting(recovery.members(), witness.verdict())),
+              reply -> new MemberOutput.ClientResponse(request, reply)));
     } else if (command instanceof Command.Recover) {
       disasterRecovery.run(reply -> requests.reply(request, reply));
     } else if (command.requestsShutdownOf(self.name())) {
@@ -106,12 +112,20 @@ final class ClientHandler {
     }
   }
 
-  /** Returns the cluster state as seen by this member. */
-  Reply.State clusterState(Voting voting) {
+  /** Captures the cluster state as seen by this member. The result copies the CIB on any thread. */
+  Supplier<Reply.State> captureState(Voting voting) {
+    Leadership leading = state.leadership();
+    Supplier<Element> configured =
+        leading != null ? leading.captureConfiguration() : disk.durable().cib()::copy;
+    StatusSnapshot status = replica.copy();
+    Reply.State summary = stateWithoutCib(voting);
+    return () -> summary.with(StatusReplica.addStatus(configured.get(), status), summary.notes());
+  }
+
+  private Reply.State stateWithoutCib(Voting voting) {
     Leadership leading = state.leadership();
     Follower following = state.follower();
-    Element cib =
-        leading != null ? leading.cibForClients() : replica.withStatus(disk.durable().cib());
+
     String leader = null;
     long term = 0;
     boolean settled = false;
@@ -129,7 +143,7 @@ final class ClientHandler {
     List<String> notes = new ArrayList<>(replica.notes());
     if (view.isIsolated()) {
       notes.add(ISOLATED_MESSAGE);
-    } else if (view.isBrokered() && self.options(cib).selfFencesWithoutQuorum()) {
+    } else if (view.isBrokered() && self.options(disk.durable().cib()).selfFencesWithoutQuorum()) {
       notes.add(SELF_FENCING_MESSAGE);
     }
     return new Reply.State(
@@ -139,7 +153,7 @@ final class ClientHandler {
         state.isQuorate(),
         view.members(),
         settled,
-        cib,
+        /* cib= */ null,
         notes,
         replica.fencings(),
         List.of(),

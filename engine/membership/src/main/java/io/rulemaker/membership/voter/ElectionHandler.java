@@ -1,6 +1,7 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
@@ -9,6 +10,7 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.election.Election;
+import io.rulemaker.membership.leader.FollowerAdmission;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.leader.LeadershipFactory;
 import io.rulemaker.membership.voter.MemberState.Leader;
@@ -28,14 +30,29 @@ record ElectionHandler(
   private static final String ELECTION_FAILED = "the re-election did not succeed";
 
   void handleVote(String voter, VoteResponse vote) {
-    Leadership leader = state.leadership();
     if (state.election() != null) {
       update(election -> election.handle(voter, vote));
-    } else if (leader != null && view.members().contains(voter)) {
+    } else {
+      handleLateVoter(voter, vote, admission -> admission.handleVote(voter, vote));
+    }
+  }
+
+  void handleVoterState(String voter, FetchResponse fetched) {
+    if (state.election() != null) {
+      update(election -> election.handle(voter, fetched));
+    } else {
+      handleLateVoter(voter, fetched.vote(), admission -> admission.admit(voter, fetched));
+    }
+  }
+
+  /** Takes the next step of an admission, unless a new election would assemble a quorum. */
+  private void handleLateVoter(String voter, VoteResponse vote, Consumer<FollowerAdmission> step) {
+    Leadership leader = state.leadership();
+    if (leader != null && view.members().contains(voter)) {
       if (candidacy.rules().tryRegroup(leader.term(), voter, vote)) {
         campaigner.campaign();
       } else {
-        leader.admission().admit(voter, vote);
+        step.accept(leader.admission());
       }
     }
   }
@@ -104,7 +121,7 @@ record ElectionHandler(
   private void lead(Election won) {
     Invariant.check(won.requested(), "a candidate requests votes before it leads", won.term());
     Invariant.check(
-        won.votes().values().stream().allMatch(vote -> vote.term() == won.term()),
+        won.votes().values().stream().allMatch(each -> each.vote().term() == won.term()),
         "a candidate counts only the votes of its own term",
         won.term());
     candidacy.reset();

@@ -7,6 +7,7 @@ import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.CheckPolicies;
 import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
+import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
@@ -140,7 +141,7 @@ final class LeaderMessageHandler {
    */
   Optional<MemberMessage.LeaveResponse> handle(Follower following, String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {
-      rejectAction(message);
+      rejectAction(Dispatch.unwrap(message));
       return Optional.empty();
     }
     long term = following.term();
@@ -159,8 +160,8 @@ final class LeaderMessageHandler {
       store(sender, copy);
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       checkPolicies(sender, request);
-    } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
-      perform(following, action);
+    } else if (message instanceof Dispatch dispatch && dispatch.action().term() == term) {
+      perform(following, dispatch);
     } else if (message instanceof Effect.FenceNode action && action.term() == term) {
       localActions.fence(action, null);
     } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
@@ -180,13 +181,15 @@ final class LeaderMessageHandler {
    * otherwise take this node's history from an earlier term, in which the action is not pending.
    *
    * <p>An idle member feeds its watchdog even while it is being fenced, so a delayed action must
-   * not activate a resource. An action is no older than the heartbeat that precedes it.
+   * not activate a resource.
    */
-  private void perform(Follower following, Effect.PerformOperation action) {
+  private void perform(Follower following, Dispatch dispatch) {
+    Effect.PerformOperation action = dispatch.action();
+    boolean expired =
+        !self.instance().equals(dispatch.instance())
+            || self.nowMs() > Math.min(dispatch.validUntilMs(), following.leaseUntilMs());
     boolean tooLate =
-        self.nowMs() > following.leaseUntilMs()
-            && action.request().type().isActivating()
-            && watchdog.postponesResetWhileIdle();
+        expired && action.request().type().isActivating() && watchdog.postponesResetWhileIdle();
     if (replica.term() != action.term() || tooLate) {
       rejectAction(action);
     } else if (!departing) {

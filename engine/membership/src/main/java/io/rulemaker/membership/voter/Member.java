@@ -5,6 +5,7 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.SelfFencing;
@@ -162,6 +163,16 @@ public final class Member implements Participant {
   }
 
   @Override
+  public boolean isQuorate() {
+    return state.isQuorate();
+  }
+
+  /** Returns the CIB of a leader's controller, to check its replicas. It must not be modified. */
+  public Optional<Element> workingCib() {
+    return Optional.ofNullable(state.leadership()).map(leader -> leader.context().control().cib());
+  }
+
+  @Override
   public boolean leads() {
     return state.leadership() != null && !member.view().isIsolated();
   }
@@ -248,7 +259,7 @@ public final class Member implements Participant {
 
   private void handleInput(MemberInput input) {
     if (input instanceof MemberInput.ViewChanged event) {
-      role.handleView(event.view());
+      handleView(event.view());
     } else if (input instanceof MemberInput.Outranked event) {
       stepDown.resign(event.reason());
     } else if (input instanceof MemberInput.DeciderUnavailable event) {
@@ -279,6 +290,14 @@ public final class Member implements Participant {
       role.handleTimer(fired.timer());
     }
     state.ifLeading(leader -> leader.handleControllerInput(input));
+  }
+
+  private void handleView(ClusterView next) {
+    if (member.quorum().counter().usesTwoNodeQuorum()
+        && !next.members().containsAll(member.view().others())) {
+      member.executorTerms().recordPeerLost();
+    }
+    role.handleView(next);
   }
 
   private void handleMessage(String sender, Message message) {

@@ -15,6 +15,7 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.status.StatusReplica;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Routes each message from another node to the responsible component of this member. */
 record MessageHandler(
@@ -53,7 +54,15 @@ record MessageHandler(
         role.handleVoteRequest(sender, request);
       }
     } else if (message instanceof MemberMessage.VoteResponse vote) {
-      handleVote(sender, vote);
+      recordVoter(sender, vote);
+      elections.handleVote(sender, vote);
+    } else if (message instanceof MemberMessage.FetchRequest request) {
+      role.handleFetchRequest(sender, request);
+    } else if (message instanceof MemberMessage.FetchResponse fetched) {
+      recordVoter(sender, fetched.vote());
+      elections.handleVoterState(sender, fetched);
+    } else if (message instanceof MemberMessage.SnapshotProbe probe) {
+      out.send(sender, new MemberMessage.SnapshotProbeResponse(probe.term(), probe.number()));
     } else if (message instanceof MemberMessage.VotePending pending) {
       if (state.election() != null) {
         state.election().handle(sender, pending);
@@ -78,8 +87,9 @@ record MessageHandler(
       requests.relay(response.id(), response.reply());
     } else if (state.leadership() != null) {
       handleAsLeader(sender, message);
-    } else if (message instanceof MemberMessage.RegisterExecutor) {
-      // The executor registered with a non-leader, so its member list is out of date.
+    } else if (message instanceof MemberMessage.RegisterExecutor registration) {
+      // Either the member list of the executor is out of date, or its term exceeds the leader's.
+      view.observeTerm(registration.term());
       view.sendHello(List.of(sender));
     } else {
       leaderMessages
@@ -115,6 +125,8 @@ record MessageHandler(
       return hello.instance();
     } else if (message instanceof MemberMessage.VoteResponse vote) {
       return vote.instance();
+    } else if (message instanceof MemberMessage.FetchResponse fetched) {
+      return fetched.vote().instance();
     }
     return message instanceof MemberMessage.RegisterExecutor executor ? executor.instance() : null;
   }
@@ -125,8 +137,13 @@ record MessageHandler(
         && !view.isMember(sender)
         && state.leadership().term().followers().has(sender)) {
       // Executors have no copy of the status, so the leader answers their queries.
-      Reply reply = ExecutorAccess.readable(clients.clusterState(Voting.NONE));
-      out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
+      Supplier<Reply.State> captured = clients.captureState(Voting.NONE);
+      out.add(
+          new MemberOutput.BuildReply(
+              () -> ExecutorAccess.readable(captured.get()),
+              reply ->
+                  new MemberOutput.Send(
+                      sender, new MemberMessage.ForwardResponse(request.id(), reply))));
     } else {
       state.leadership().messages().handle(sender, message);
     }
@@ -144,11 +161,10 @@ record MessageHandler(
     }
   }
 
-  private void handleVote(String sender, MemberMessage.VoteResponse vote) {
+  private void recordVoter(String sender, MemberMessage.VoteResponse vote) {
     view.recordInstance(sender, vote.instance());
     if (vote.term() == disk.promised()) {
       quorum.counter().setRecovering(sender, vote.recovering());
     }
-    elections.handleVote(sender, vote);
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.FetchRequest;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberOutput;
@@ -21,8 +22,10 @@ import io.rulemaker.membership.election.StalledLeaderDetector;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Performs the {@link QuorumState} transitions that views, timers, heartbeats and vote requests
@@ -45,6 +48,9 @@ final class Role {
   private final StepDown stepDown;
   private final StalledLeaderDetector stalledLeader;
   private final Recovery recovery;
+
+  /** The earliest time of the next broadcast that a view change may cause, in ms. */
+  private long nextAnnouncementMs = Long.MIN_VALUE;
 
   Role(
       MemberContext member,
@@ -111,14 +117,16 @@ final class Role {
     List<String> members = view.members();
     List<String> executors = view.executors();
     view.update(next.members());
+    Set<String> added = new LinkedHashSet<>(next.members());
+    members.forEach(added::remove);
+    executors.forEach(added::remove);
     grace.update(next);
     boolean isolationChanged = view.isIsolated() != next.cutOff();
     view.setBrokerState(next);
     if (!isolationChanged
         && view.members().equals(members)
         && !view.executors().equals(executors)) {
-      List<String> added = new ArrayList<>(view.executors());
-      added.removeAll(executors);
+
       view.sendHello(added); // The new executors may not have the newest member list.
       state.ifLeading(leader -> leader.partition().dropDisconnected());
       return;
@@ -129,14 +137,30 @@ final class Role {
       stepDown.resign(
           view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");
     }
-    view.broadcastHello();
     if (state.follower() != null && !next.members().contains(state.follower().leader())) {
       handleLeaderLoss();
+    } else {
+      state.ifLeading(leader -> leader.partition().dropDisconnected());
+      announceView(added);
     }
-    state.ifLeading(Leadership::handleViewChange);
     elections.handleViewChange();
     recovery.announce();
     campaigner.seekLeader();
+  }
+
+  /**
+   * Broadcasts a Hello and, on the leader, a heartbeat. The view changes within one heartbeat
+   * interval share the next broadcast, but the nodes that they add are greeted immediately.
+   */
+  private void announceView(Collection<String> added) {
+    if (self.nowMs() < nextAnnouncementMs) {
+      view.sendHello(added);
+      out.timer(Timers.ANNOUNCEMENT, nextAnnouncementMs - self.nowMs());
+      return;
+    }
+    nextAnnouncementMs = self.nowMs() + self.lease().timeout().heartbeatMs();
+    view.broadcastHello();
+    state.ifLeading(leader -> leader.term().broadcastHeartbeat());
   }
 
   void handleTimer(String name) {
@@ -146,6 +170,7 @@ final class Role {
       case Timers.ELECTION -> campaigner.handleElectionTimer();
       case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
       case Timers.RECOVERY -> recovery.announce();
+      case Timers.ANNOUNCEMENT -> announceView(List.of());
       case Timers.CONFIRM_LEASE -> {
         if (leader != null && leader.handleLeaseTimeout()) {
           stepDown.resign("no quorum of members responded within the loss detection time");
@@ -178,6 +203,12 @@ final class Role {
     out.timer(Timers.ELECTION, candidacy.timer().voteTimeoutMs());
     recovery.handleVoteRequest(request);
     votes.grant(candidate, request);
+  }
+
+  void handleFetchRequest(String sender, FetchRequest request) {
+    if (hasVotedFor(sender, request.term()) && disk.durable().promised() == request.term()) {
+      votes.sendState(sender, request);
+    }
   }
 
   void handleHeartbeat(String sender, Heartbeat heartbeat) {

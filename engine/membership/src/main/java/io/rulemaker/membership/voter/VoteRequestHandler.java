@@ -2,7 +2,11 @@ package io.rulemaker.membership.voter;
 
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.FetchRequest;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.MemberMessage.StatusScope;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
@@ -20,6 +24,7 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -140,7 +145,7 @@ final class VoteRequestHandler {
         "a member stops leading, campaigning and following before it votes");
     quorum.recordVote(candidate, request.term());
     if (request.term() == disk.durable().promised()) {
-      out.send(candidate, response(request));
+      out.send(candidate, response(request.term()));
       return;
     }
     out.send(candidate, new MemberMessage.VotePending(request.term()));
@@ -150,7 +155,7 @@ final class VoteRequestHandler {
           if (problem != null) {
             reject(candidate, request, null, problem);
           } else if (disk.promised() == request.term()) {
-            out.send(candidate, response(request));
+            out.send(candidate, response(request.term()));
             out.timer(Timers.ELECTION, timer.voteTimeoutMs());
           }
         });
@@ -162,35 +167,49 @@ final class VoteRequestHandler {
         new MemberMessage.VoteRejection(request.term(), disk.promised(), leader, reason));
   }
 
-  /** Builds the response, which includes any state that the candidate may lack. */
-  private VoteResponse response(VoteRequest request) {
+  /** Sends this member's state to the candidate or leader for which its vote is on disk. */
+  void sendState(String candidate, FetchRequest request) {
+    out.send(
+        candidate,
+        new FetchResponse(
+            request.number(),
+            response(request.term()),
+            request.configuration() ? disk.durable().cib() : null,
+            status(request.status()),
+            localReports.acknowledged(),
+            localReports.unacknowledged(),
+            localActions.pendingKeys(),
+            localActions.holdings().all()));
+  }
+
+  private StatusSnapshot status(StatusScope scope) {
+    return switch (scope) {
+      case NONE -> null;
+      case OWN_HISTORIES ->
+          replica
+              .copy()
+              .mapNodes(
+                  node -> node.name().equals(self.name()) ? node : node.withHistories(List.of()));
+      case ALL -> replica.copy();
+    };
+  }
+
+  private VoteResponse response(long term) {
     Invariant.check(
-        request.term() == disk.durable().promised() && request.term() == disk.promised(),
+        term == disk.durable().promised() && term == disk.promised(),
         "a vote is sent only if it is the vote on disk and the last vote",
-        request.term(),
+        term,
         disk.durable().promised(),
         disk.promised());
-    boolean newer = disk.version().compareTo(request.version()) > 0;
-    boolean statusKnown =
-        replica.term() == 0
-            || (replica.term() == request.statusTerm()
-                && replica.number() <= request.statusNumber());
     return new VoteResponse(
-        request.term(),
+        term,
         self.instance(),
         quorum.attestsAllMembersSeen(),
         self.isLeaving(),
         disk.version(),
-        newer ? disk.durable().cib() : null,
-        disk.durable().writtenIn(),
         replica.term(),
         replica.number(),
-        statusKnown ? null : replica.copy(),
-        localReports.acknowledged(),
-        localReports.unacknowledged(),
-        localActions.pendingKeys(),
         disk.isRecovering(),
-        localActions.holdings().all(),
         self.nowMs());
   }
 }

@@ -11,11 +11,15 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.StepHeartbeats;
 import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.node.host.ThreadPriority;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -41,7 +45,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private final Consumer<Throwable> fatalErrorHandler;
   private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
   private final Map<String, PendingTimer> pendingTimers = new HashMap<>();
-  private final Map<Long, Consumer<Reply>> callbacks = new HashMap<>();
+  private final Map<Long, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
+  private final ExecutorService replyBuilder =
+      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "query"));
   private final Thread thread = new Thread(this::run, "member");
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
   private final AtomicInteger failures = new AtomicInteger();
@@ -91,7 +97,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     inbox.add(() -> step(input));
   }
 
-  /** Queues a command. The callback runs on the loop thread. */
+  /** Queues a command. The callback runs on the loop thread, or on the one that answers queries. */
   @Override
   public void ask(Command command, Consumer<Reply> response) {
     inbox.add(
@@ -107,6 +113,11 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
    */
   public SelfFencing selfFencing() {
     return member.selfFencing(clock.nowMs());
+  }
+
+  /** Returns whether this node's partition has quorum. Must be called on the loop thread. */
+  public boolean isQuorate() {
+    return member.isQuorate();
   }
 
   /** Runs a task on the loop thread after all inputs that are already queued. */
@@ -127,6 +138,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
+    } finally {
+      replyBuilder.shutdown();
     }
   }
 
@@ -136,8 +149,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
    */
   public void attempt(MemberOutput output, Runnable action) {
     String id = attempt(output.getClass().getSimpleName(), action);
-    String reason = "internal error '" + id + "'; search this node's log for that id";
-    MemberInput failure = id == null ? null : output.failureInput(reason);
+    MemberInput failure = id == null ? null : output.failureInput(describeFailure(id));
     if (failure != null) {
       offer(failure);
     }
@@ -244,6 +256,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
       setTimer(request);
     } else if (output instanceof MemberOutput.CancelTimer cancellation) {
       cancel(pendingTimers.remove(cancellation.timer()));
+    } else if (output instanceof MemberOutput.BuildReply request) {
+      replyBuilder.execute(() -> buildReply(request));
     } else if (output instanceof MemberOutput.ClientResponse response) {
       Consumer<Reply> replyCallback = callbacks.remove(response.request());
       if (replyCallback != null) {
@@ -252,6 +266,18 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     } else {
       attempt(output, () -> outputs.accept(output));
     }
+  }
+
+  private void buildReply(MemberOutput.BuildReply request) {
+    String id = attempt("a query", () -> handleOutput(request.build()));
+    if (id != null) {
+      handleOutput(
+          request.delivery().apply(new Reply.Refused(Reply.Kind.INVALID, describeFailure(id))));
+    }
+  }
+
+  private static String describeFailure(String id) {
+    return "internal error '" + id + "'; search this node's log for that id";
   }
 
   private void setTimer(MemberOutput.SetTimer request) {

@@ -9,18 +9,22 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Participant;
+import io.rulemaker.membership.Reply;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -172,6 +176,49 @@ class MemberLoopTest {
         received.get(2).contains("OperationFinished") && received.get(2).endsWith("service-4"));
     assertTrue(
         received.get(3).contains("FencingFinished") && received.get(3).endsWith("service-5"));
+  }
+
+  @Test
+  void keepsSteppingWhileReplyIsBuiltAndReportsItsFailure() {
+    CountDownLatch nextStep = new CountDownLatch(1);
+    Supplier<Reply> slow =
+        () -> {
+          await(nextStep);
+          throw new IllegalStateException("fails");
+        };
+    Participant member =
+        new Participant() {
+          @Override
+          public List<MemberOutput> step(MemberInput input, long nowMs) {
+            if (input instanceof MemberInput.ClientRequest client) {
+              return List.of(
+                  new MemberOutput.BuildReply(
+                      slow, reply -> new MemberOutput.ClientResponse(client.request(), reply)));
+            }
+            nextStep.countDown();
+            return List.of();
+          }
+
+          @Override
+          public boolean leads() {
+            return false;
+          }
+        };
+    try (MemberLoop loop =
+        new MemberLoop(
+            member,
+            () -> 0,
+            (delayMs, task) -> () -> {},
+            output -> {},
+            leads -> {},
+            defect -> {})) {
+      CompletableFuture<Reply> reply = new CompletableFuture<>();
+      loop.start();
+      loop.ask(new Command.Query(), reply::complete);
+      loop.offer(INPUT);
+
+      assertTrue(reply.orTimeout(30, TimeUnit.SECONDS).join().isRefused(Reply.Kind.INVALID));
+    }
   }
 
   private static void await(CountDownLatch latch) {

@@ -42,7 +42,7 @@ public record LeaderContext(
     CommittedCib committed = new CommittedCib(start.document());
     FencingCoordinator fencings = new FencingCoordinator(member, start.before().fencings());
     Followers followers = new Followers(self);
-    won.votes().forEach((node, vote) -> followers.add(node, vote, won.startedMs()));
+    won.votes().forEach((node, state) -> followers.add(node, state.vote(), won.startedMs()));
     List<String> late = new ArrayList<>(member.view().others());
     late.removeAll(followers.names());
     member.grace().beginTerm(late, won.startedMs());

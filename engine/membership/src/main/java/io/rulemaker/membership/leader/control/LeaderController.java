@@ -59,6 +59,10 @@ public final class LeaderController {
   private boolean started;
   private long lastDecided;
   private long lastCompleted;
+  private SharedConfiguration shared;
+
+  /** An unchanging copy of one revision of the controller's configuration. */
+  private record SharedConfiguration(Element source, int revision, Element copy) {}
 
   /** The most recent decision request, whether or not it has been answered. */
   private MemberOutput.Decide request;
@@ -100,6 +104,18 @@ public final class LeaderController {
 
   public Element cib() {
     return controller.cib();
+  }
+
+  /**
+   * Returns the controller's configuration as an element that never changes, so that any thread may
+   * read it. It is copied once for each change of the configuration.
+   */
+  public Element sharedConfiguration() {
+    Element source = cib().child("configuration");
+    if (shared == null || shared.source() != source || shared.revision() != source.revision()) {
+      shared = new SharedConfiguration(source, source.revision(), source.copy());
+    }
+    return shared.copy();
   }
 
   /** Returns whether {@link #startPublishing} has been called, so that the status is complete. */

@@ -6,7 +6,7 @@ import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Hold;
-import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -73,8 +73,8 @@ public final class NodeRegistry {
   }
 
   /** Records what a member that has become a follower may be running. */
-  public void admit(String node, VoteResponse vote) {
-    guard.admit(node, vote.instance(), vote.lastReport(), vote.holds());
+  public void admit(String node, FetchResponse state) {
+    guard.admit(node, state.vote().instance(), state.lastReport(), state.holds());
   }
 
   public RegistrationBarrier barrier() {

@@ -7,10 +7,10 @@ import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.lease.SnapshotSender;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class ReplicationProgress {
   private final LocalNode self;
-  private final Outbox out;
+  private final SnapshotSender snapshots;
   private final Disk disk;
   private final long term;
   private final Followers followers;
@@ -47,7 +47,7 @@ public final class ReplicationProgress {
 
   ReplicationProgress(LeaderContext leader) {
     this.self = leader.member().self();
-    this.out = leader.member().out();
+    this.snapshots = leader.term().snapshots();
     this.disk = leader.member().disk();
     this.term = leader.term().number();
     this.followers = leader.term().followers();
@@ -62,7 +62,7 @@ public final class ReplicationProgress {
     sentMs = self.nowMs();
     storedBy.clear();
     store();
-    out.sendAll(followers.others(), newest);
+    followers.others().forEach(node -> snapshots.sendCib(node, newest));
   }
 
   /** Records that the newest CIB is committed, so that no replication is in progress. */
@@ -99,6 +99,10 @@ public final class ReplicationProgress {
 
   /** Records the result of a node's write. Returns true if it stored the uncommitted CIB. */
   public boolean recordWrite(String node, long number, String problem) {
+    snapshots.recordCibReceived(node, number);
+    if (problem != null && snapshots.isSendingCib(node)) {
+      return false; // The result of that write will show whether the node still has a problem.
+    }
     if (problem != null) {
       if (failing.add(node)) {
         control.note(
@@ -122,7 +126,7 @@ public final class ReplicationProgress {
       sentMs = self.nowMs();
       for (String node : followers.others()) {
         if (!storedBy.contains(node) && !failing.contains(node)) {
-          out.send(node, newest);
+          snapshots.resendCib(node, newest);
         }
       }
     }
@@ -130,7 +134,7 @@ public final class ReplicationProgress {
       if (node.equals(self.name())) {
         store();
       } else {
-        out.send(node, newest);
+        snapshots.resendCib(node, newest);
       }
     }
   }
@@ -144,7 +148,7 @@ public final class ReplicationProgress {
   public void sendCibIfStale(String node, ConfigurationVersion stored) {
     MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
     if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {
-      out.send(node, newest);
+      snapshots.resendCib(node, newest);
     }
   }
 }

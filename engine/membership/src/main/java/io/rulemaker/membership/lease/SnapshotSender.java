@@ -1,0 +1,90 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.Replicate;
+import io.rulemaker.membership.MemberMessage.SnapshotProbe;
+import io.rulemaker.membership.core.Outbox;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Sends a leader's snapshots with flow control: at most one status, and one copy of each
+ * configuration, is in flight to a follower. Heartbeats overtake snapshots, so a follower asks
+ * again for one that is merely slow, and further copies would make it slower still.
+ *
+ * <p>No timeout is involved. A snapshot is in flight until the follower answers a {@link
+ * SnapshotProbe} that was sent after it, or reports on the write of that configuration.
+ */
+public final class SnapshotSender {
+  private final Outbox out;
+  private final long term;
+
+  /** The number of the status in flight to each follower. */
+  private final Map<String, Long> statuses = new TreeMap<>();
+
+  /** The newest configuration in flight to each follower. */
+  private final Map<String, SentCib> configurations = new TreeMap<>();
+
+  private long lastNumber;
+
+  private record SentCib(long number, long replicateNumber) {}
+
+  SnapshotSender(Outbox out, long term) {
+    this.out = out;
+    this.term = term;
+  }
+
+  /** Sends a {@code FullStatus} or an {@code InitialStatus}, unless one is in flight. */
+  public void sendStatus(String node, MemberMessage status) {
+    if (statuses.putIfAbsent(node, ++lastNumber) == null) {
+      out.send(node, status);
+      probe(node);
+    }
+  }
+
+  /** Sends a configuration that the follower has not been sent before. */
+  public void sendCib(String node, Replicate copy) {
+    configurations.put(node, new SentCib(++lastNumber, copy.number()));
+    out.send(node, copy);
+  }
+
+  /** Sends a configuration again, unless one is in flight. */
+  public void resendCib(String node, Replicate copy) {
+    if (!isSendingCib(node)) {
+      sendCib(node, copy);
+    }
+  }
+
+  public boolean isSendingCib(String node) {
+    return configurations.containsKey(node);
+  }
+
+  /** Records that a follower has received the {@link Replicate} with the given number. */
+  public void recordCibReceived(String node, long replicateNumber) {
+    configurations.computeIfPresent(
+        node, (name, sent) -> sent.replicateNumber() == replicateNumber ? null : sent);
+  }
+
+  public void handleProbeResponse(String node, long number) {
+    statuses.computeIfPresent(node, (name, sent) -> sent <= number ? null : sent);
+    configurations.computeIfPresent(node, (name, sent) -> sent.number() <= number ? null : sent);
+  }
+
+  /** Probes those of the followers that have a snapshot in flight. Call with each heartbeat. */
+  public void probeAll(List<String> followers) {
+    followers.stream()
+        .filter(node -> statuses.containsKey(node) || isSendingCib(node))
+        .forEach(this::probe);
+  }
+
+  private void probe(String node) {
+    out.send(node, new SnapshotProbe(term, lastNumber));
+  }
+
+  /** Forgets what was sent to a member before it was admitted again. */
+  public void forget(String node) {
+    statuses.remove(node);
+    configurations.remove(node);
+  }
+}
