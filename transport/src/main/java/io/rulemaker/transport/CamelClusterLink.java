@@ -1,9 +1,16 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.QueueStatistics;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.StartupSummaryLevel;
@@ -19,7 +26,14 @@ public final class CamelClusterLink implements ClusterLink {
   private final DefaultCamelContext context = new DefaultCamelContext();
   private final String node;
   private final MemberChannel channel;
+  private final ScheduledExecutorService timer =
+      new ScheduledThreadPoolExecutor(
+          1,
+          task -> new DaemonThread(task, "executor-throttle"),
+          new ThreadPoolExecutor.DiscardPolicy());
   private ProducerTemplate producer;
+  private volatile LinkRoutes routes;
+  private volatile boolean closed;
 
   /** Creates a link for this node. The channel is opened and closed with the link. */
   public CamelClusterLink(String node, MemberChannel channel) {
@@ -38,7 +52,10 @@ public final class CamelClusterLink implements ClusterLink {
 
     producer = context.createProducerTemplate();
     try {
-      context.addRoutes(new LinkRoutes(node, new MemberEndpoint(context, channel), listener));
+      routes =
+          new LinkRoutes(
+              node, new MemberEndpoint(context, channel), listener, producer, this::after);
+      context.addRoutes(routes);
       context.start();
       // Start the inbound route separately, because Camel logs a stack trace if a route fails
       // during context startup.
@@ -47,6 +64,11 @@ public final class CamelClusterLink implements ClusterLink {
       context.stop();
       throw reason(e);
     }
+  }
+
+  private TaskTimer.Timer after(long delayMs, Runnable task) {
+    Future<?> scheduled = timer.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    return () -> scheduled.cancel(false);
   }
 
   /**
@@ -65,7 +87,7 @@ public final class CamelClusterLink implements ClusterLink {
 
   @Override
   public void send(String member, Message message) {
-    if (context.isStarted()) {
+    if (isOpen()) {
       producer.sendBodyAndHeader(
           LinkRoutes.ENTRY, message, MemberEndpoint.RECIPIENT_HEADER, member);
     }
@@ -73,14 +95,14 @@ public final class CamelClusterLink implements ClusterLink {
 
   @Override
   public void broadcast(Message message) {
-    if (context.isStarted()) {
+    if (isOpen()) {
       producer.sendBody(LinkRoutes.ENTRY, message);
     }
   }
 
   @Override
   public void know(Map<String, List<String>> members) {
-    if (context.isStarted()) {
+    if (isOpen()) {
       channel.know(members);
     }
   }
@@ -92,20 +114,45 @@ public final class CamelClusterLink implements ClusterLink {
 
   @Override
   public void lead(boolean leads) {
-    if (context.isStarted()) {
+    if (isOpen()) {
+      if (!leads) {
+        flush(); // Actions must be sent as the leader's, so that the bus can reject them.
+      }
       channel.lead(leads);
     }
   }
 
   @Override
   public void confirm(Runnable action) {
-    if (context.isStarted()) {
+    if (isOpen()) {
       channel.confirm(action);
     }
   }
 
   @Override
+  public List<QueueStatistics> queues() {
+    return routes == null ? List.of() : routes.queues();
+  }
+
+  private boolean isOpen() {
+    return !closed && context.isStarted();
+  }
+
+  private void flush() {
+    routes.flush(TimeUnit.SECONDS.toMillis(STOP_TIMEOUT_S));
+  }
+
+  @Override
   public void close() {
-    context.stop();
+    timer.shutdownNow();
+    if (!isOpen()) {
+      return;
+    }
+    closed = true;
+    flush(); // The last status of a leader shows that it has left gracefully.
+    routes.closeInbound();
+    context.getRoute(LinkRoutes.INBOUND_ROUTE_ID).getConsumer().stop();
+    // Camel waits for the poll of each queue in turn, which need not delay the exit of the service.
+    DaemonThread.begin(context::stop, "link-closing");
   }
 }

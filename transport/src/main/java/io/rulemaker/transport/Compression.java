@@ -11,7 +11,7 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Compresses large messages between nodes with gzip. The status of a large cluster has megabytes of
- * repetitive XML, and heartbeats wait while it is authenticated, encrypted and transmitted.
+ * repetitive text, and heartbeats wait while it is authenticated, encrypted and transmitted.
  */
 final class Compression {
   /**
@@ -47,16 +47,16 @@ final class Compression {
   /**
    * Reverses {@link #compress}.
    *
-   * @throws IOException if the message is corrupt or exceeds {@link #MAX_BYTES}
+   * @throws IOException if the message is corrupt, or expands to more than {@code maxBytes}
    */
-  static byte[] decompress(byte[] message) throws IOException {
+  static byte[] decompress(byte[] message, int maxBytes) throws IOException {
     if (message.length == 0 || message[0] != MAGIC) {
       return message;
     }
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message), BUFFER_BYTES)) {
-      byte[] json = in.readNBytes(MAX_BYTES);
+      byte[] json = in.readNBytes(maxBytes);
       if (in.read() >= 0) {
-        throw new IOException("it exceeds " + (MAX_BYTES >> 20) + " MiB when decompressed");
+        throw new IOException("it exceeds " + (maxBytes >> 20) + " MiB when decompressed");
       }
       return json;
     }

@@ -2,23 +2,34 @@ package io.rulemaker.transport;
 
 import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.QueueStatistics;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Traffic;
+import io.rulemaker.transport.BusCodec.Incoming;
+import io.rulemaker.transport.BusCodec.Outgoing;
 import io.rulemaker.transport.MemberChannel.Arrival;
-import java.io.IOException;
-import java.lang.ref.WeakReference;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.camel.Exchange;
+import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.camel.model.RouteDefinition;
 
 /**
- * Routes outgoing messages to the other members and incoming messages to the listener. A message is
- * a {@link Message} inside the process and bytes on the bus. A queue decouples the bus from the
- * listener: the bus, which also detects member failures, never waits for the listener, and the
- * listener is called on a single thread.
+ * Routes outgoing messages to the bus, and incoming messages to the listener. Large messages are
+ * encoded and decoded on routes of their own, so that heartbeats and votes do not wait for them;
+ * {@link Traffic} defines what may overtake what.
+ *
+ * <pre>
+ * out -+--------------+-> bus -> in -+--------------------------+-> control -> listener
+ *      +-> bulk-out --+              +-> bulk-in ---------------+
+ *                                    +-> throttle -> executors -+
+ * </pre>
+ *
+ * <p>Every arrival passes the control queue last. The listener therefore runs on a single thread,
+ * and nothing overtakes a control message.
  */
 final class LinkRoutes extends RouteBuilder {
   /** The endpoint for outgoing messages; see {@link MemberEndpoint#RECIPIENT_HEADER}. */
@@ -27,51 +38,182 @@ final class LinkRoutes extends RouteBuilder {
   /** The ID of the inbound route. Starting it joins the cluster, so it is started last. */
   static final String INBOUND_ROUTE_ID = "in";
 
-  private static final Logger LOG = LoggerFactory.getLogger(LinkRoutes.class);
-  private static final String INBOX_URI = "seda:inbox?size=1000000";
+  /** A full queue blocks its producer, because a lost action could get a healthy node fenced. */
+  private static final String QUEUE_OPTIONS = "?size=16384&blockWhenFull=true&pollTimeout=200";
+
+  private static final String TRANSMIT = "direct:transmit";
+  private static final String EXECUTORS = "seda:executors" + QUEUE_OPTIONS;
+  private static final String ADDED_HEADER = "RulemakerAddedNs";
+  private static final String TRAFFIC_HEADER = "RulemakerTraffic";
+
+  /** All arrivals form one stream, so that a view follows the last messages of a leaving node. */
+  private static final String ARRIVALS = "arrivals";
 
   private final String node;
   private final MemberEndpoint members;
   private final Listener listener;
-  private final WireFormat wire = new WireFormat();
-  private final AtomicLong sent = new AtomicLong();
-  private final Set<String> newerSenders = ConcurrentHashMap.newKeySet();
+  private final ExecutorThrottle throttle;
+  private final BusCodec codec;
+  private final QueueMeter control = new QueueMeter("control");
+  private final QueueMeter bulkIn = new QueueMeter("bulk-in");
+  private final QueueMeter bulkOut = new QueueMeter("bulk-out");
+  private final Backlog incoming = new Backlog();
+  private final Backlog outgoing = new Backlog();
+  private volatile boolean closed;
 
-  /** The leader sends each status update to every follower in turn, but encodes it only once. */
-  private volatile WeakReference<Encoded> lastSent = new WeakReference<>(null);
-
-  private record Encoded(Message message, byte[] bytes) {}
-
-  LinkRoutes(String node, MemberEndpoint members, Listener listener) {
+  LinkRoutes(
+      String node,
+      MemberEndpoint members,
+      Listener listener,
+      ProducerTemplate producer,
+      TaskTimer timers) {
     this.node = node;
     this.members = members;
     this.listener = listener;
+    this.throttle =
+        new ExecutorThrottle(
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            timers,
+            message -> producer.sendBody(EXECUTORS, message));
+    this.codec = new BusCodec(node, throttle::recordSent);
   }
 
   @Override
   public void configure() {
     errorHandler(noErrorHandler());
-    from(ENTRY).routeId("out").process(this::marshal).to(members);
+    configureOutbound();
+    configureInbound();
+  }
+
+  private void configureOutbound() {
+    from(ENTRY)
+        .routeId("out")
+        .process(this::prepare)
+        .choice()
+        .when(exchange -> outgoing.enter(recipient(exchange), traffic(exchange)))
+        .to(entryOf(bulkOut))
+        .otherwise()
+        .to(TRANSMIT);
+    fromQueue(bulkOut)
+        .doTry()
+        .to(TRANSMIT)
+        .doFinally()
+        .process(exchange -> outgoing.leave(recipient(exchange), traffic(exchange)))
+        .end();
+    from(TRANSMIT).routeId("transmit").process(LinkRoutes::encode).to(members);
+  }
+
+  private void configureInbound() {
     from(members)
         .routeId(INBOUND_ROUTE_ID)
         .autoStartup(false)
-        .to(INBOX_URI + "&blockWhenFull=true");
-    from(INBOX_URI + "&pollTimeout=200").routeId("inbox").process(this::deliverToListener);
+        .process(this::classify)
+        .choice()
+        .when(this::isThrottled)
+        .process(exchange -> throttle.offer((Arrival.Bytes) body(exchange)))
+        .when(exchange -> incoming.enter(ARRIVALS, traffic(exchange)))
+        .to(entryOf(bulkIn))
+        .otherwise()
+        .to(entryOf(control));
+    fromQueue(bulkIn)
+        .process(exchange -> decode(exchange, Compression.MAX_BYTES))
+        .to(entryOf(control))
+        .process(exchange -> incoming.leave(ARRIVALS, traffic(exchange)));
+    from(EXECUTORS)
+        .routeId("executors")
+        .process(exchange -> decode(exchange, ExecutorThrottle.MAX_BYTES))
+        .to(entryOf(control))
+        .process(this::charge);
+    fromQueue(control)
+        .filter(exchange -> !closed)
+        .process(exchange -> decode(exchange, Compression.MAX_BYTES))
+        .process(this::deliverToListener);
   }
 
-  private void marshal(Exchange exchange) {
-    Message message = (Message) exchange.getMessage().getBody();
-    Encoded encoded = lastSent.get();
-    if (encoded == null || encoded.message() != message) {
-      byte[] json = wire.write(new Envelope(node, sent.incrementAndGet(), message));
-      encoded = new Encoded(message, Compression.compress(json));
-      lastSent = new WeakReference<>(encoded);
+  /** Defines a measured queue, and begins the route of the single thread that consumes it. */
+  private RouteDefinition fromQueue(QueueMeter queue) {
+    String uri = "seda:" + queue.name + QUEUE_OPTIONS;
+    from(entryOf(queue))
+        .routeId("to-" + queue.name)
+        .process(exchange -> exchange.getMessage().setHeader(ADDED_HEADER, queue.add()))
+        .to(uri);
+    return from(uri)
+        .routeId(queue.name)
+        .process(exchange -> queue.remove((Long) exchange.getMessage().getHeader(ADDED_HEADER)));
+  }
+
+  private static String entryOf(QueueMeter queue) {
+    return "direct:" + queue.name;
+  }
+
+  List<QueueStatistics> queues() {
+    return Stream.of(control, bulkIn, bulkOut, throttle.meter).map(QueueMeter::statistics).toList();
+  }
+
+  /** Waits until the bus has received all ordered messages that were sent so far. */
+  void flush(long timeoutMs) {
+    outgoing.awaitEmpty(timeoutMs);
+  }
+
+  /**
+   * Discards further arrivals, because the listener must not be called after the link has closed.
+   */
+  void closeInbound() {
+    closed = true;
+    throttle.retain(Set.of());
+  }
+
+  private static Object body(Exchange exchange) {
+    return exchange.getMessage().getBody();
+  }
+
+  private static String recipient(Exchange exchange) {
+    return (String) exchange.getMessage().getHeader(MemberEndpoint.RECIPIENT_HEADER);
+  }
+
+  private static Traffic traffic(Exchange exchange) {
+    return (Traffic) exchange.getMessage().getHeader(TRAFFIC_HEADER);
+  }
+
+  private void prepare(Exchange exchange) {
+    Outgoing message = codec.prepare((Message) body(exchange));
+    exchange.getMessage().setBody(message);
+    exchange.getMessage().setHeader(TRAFFIC_HEADER, message.traffic);
+  }
+
+  private static void encode(Exchange exchange) {
+    exchange.getMessage().setBody(((Outgoing) body(exchange)).bytes());
+  }
+
+  private void classify(Exchange exchange) {
+    Traffic traffic = Traffic.ORDERED;
+    if (body(exchange) instanceof Arrival.Bytes bytes) {
+      traffic = BusCodec.trafficOf(bytes.body());
+    } else if (body(exchange) instanceof Arrival.View seen) {
+      throttle.retain(Set.copyOf(seen.view().members()));
     }
-    exchange.getMessage().setBody(encoded.bytes());
+    exchange.getMessage().setHeader(TRAFFIC_HEADER, traffic);
+  }
+
+  private boolean isThrottled(Exchange exchange) {
+    return body(exchange) instanceof Arrival.Bytes bytes
+        && !bytes.sender().equals(node)
+        && (listener.isExecutor(bytes.sender()) || throttle.holds(bytes.sender()));
+  }
+
+  private void decode(Exchange exchange, int maxBytes) {
+    if (body(exchange) instanceof Arrival.Bytes bytes) {
+      exchange.getMessage().setBody(codec.decode(bytes, maxBytes));
+    }
+  }
+
+  private void charge(Exchange exchange) {
+    Incoming received = (Incoming) body(exchange);
+    throttle.charge(received.sender(), received.message(), received.bytes());
   }
 
   private void deliverToListener(Exchange exchange) {
-    Object arrival = exchange.getMessage().getBody();
+    Object arrival = body(exchange);
     if (arrival instanceof Arrival.View seen) {
       listener.viewed(seen.view());
     } else if (arrival instanceof Arrival.Outranked outranked) {
@@ -82,24 +224,8 @@ final class LinkRoutes extends RouteBuilder {
       listener.linked(state.links());
     } else if (arrival instanceof Arrival.NearlyLost silence) {
       listener.nearlyLost(silence.miss());
-    } else if (arrival instanceof Arrival.Bytes bytes) {
-      read(bytes.sender(), bytes.body());
-    }
-  }
-
-  private void read(String sender, byte[] body) {
-    try {
-      Optional<Envelope> envelope = wire.read(Compression.decompress(body));
-      if (envelope.isPresent()) {
-        listener.received(sender, envelope.get().message());
-      } else if (newerSenders.add(sender)) {
-        LOG.warn(
-            "Ignoring messages of unknown types from member '{}', which runs a newer version."
-                + " Upgrade this node too",
-            sender);
-      }
-    } catch (WireFormat.WireException | IOException e) {
-      LOG.error("Dropped an unreadable message from member '{}': {}", sender, e.getMessage());
+    } else if (arrival instanceof Incoming received && received.message() != null) {
+      listener.received(received.sender(), received.message());
     }
   }
 }

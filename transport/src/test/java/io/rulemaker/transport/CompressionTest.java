@@ -20,17 +20,19 @@ class CompressionTest {
   @Test
   void compressesOnlyLargeMessages() throws IOException {
     byte[] small = new byte[Compression.MIN_BYTES - 1];
-    assertSame(small, Compression.decompress(Compression.compress(small)));
+    assertSame(small, Compression.decompress(Compression.compress(small), Compression.MAX_BYTES));
 
     byte[] large = new byte[Compression.MIN_BYTES];
     byte[] compressed = Compression.compress(large);
     assertTrue(compressed.length < large.length / 10);
-    assertArrayEquals(large, Compression.decompress(compressed));
+    assertArrayEquals(large, Compression.decompress(compressed, Compression.MAX_BYTES));
   }
 
   @Test
   void readsGoldenMessage() throws IOException {
-    byte[] json = Compression.decompress(new GoldenFile("compressed-message.hex").bytes());
+    byte[] json =
+        Compression.decompress(
+            new GoldenFile("compressed-message.hex").bytes(), Compression.MAX_BYTES);
 
     String expected =
         """
@@ -43,7 +45,7 @@ class CompressionTest {
   void rejectsTruncatedMessage() {
     byte[] compressed = Compression.compress(new byte[Compression.MIN_BYTES]);
     byte[] truncated = Arrays.copyOf(compressed, compressed.length / 2);
-    assertThrows(IOException.class, () -> Compression.decompress(truncated));
+    assertThrows(IOException.class, () -> Compression.decompress(truncated, Compression.MAX_BYTES));
   }
 
   @Test
@@ -53,7 +55,9 @@ class CompressionTest {
       out.write(new byte[Compression.MAX_BYTES + 1]);
     }
     IOException e =
-        assertThrows(IOException.class, () -> Compression.decompress(bomb.toByteArray()));
+        assertThrows(
+            IOException.class,
+            () -> Compression.decompress(bomb.toByteArray(), Compression.MAX_BYTES));
     assertEquals("it exceeds 64 MiB when decompressed", e.getMessage());
   }
 }

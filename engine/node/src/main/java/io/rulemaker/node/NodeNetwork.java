@@ -7,7 +7,6 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
-import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
@@ -109,10 +108,9 @@ final class NodeNetwork implements ClusterLink.Listener {
 
   /** Revokes expired keys; call once per {@link KeyRevocation#CHECK_INTERVAL_MS} on a member. */
   void checkKeys() {
-    loop.ask(
-        new Command.Query(),
-        reply -> {
-          boolean quorate = reply instanceof Reply.State state && state.quorate();
+    loop.later(
+        () -> {
+          boolean quorate = loop.isQuorate();
           keyTimers.after(0, () -> revocation.check(quorate, connected, Instant.now()));
         });
   }
@@ -141,6 +139,11 @@ final class NodeNetwork implements ClusterLink.Listener {
       all.add(toWitness);
     }
     return all;
+  }
+
+  @Override
+  public boolean isExecutor(String node) {
+    return !members.contains(node);
   }
 
   @Override

@@ -244,7 +244,8 @@ public final class NodeService {
                     gate::https,
                     decisions.requests(),
                     httpsTimers,
-                    config.hosts()));
+                    config.hosts(),
+                    network.link::queues));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog =
         new NodeWatchdog(

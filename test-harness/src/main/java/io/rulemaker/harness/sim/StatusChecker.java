@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -151,7 +152,7 @@ final class StatusChecker {
   private void checkMetrics(StatusView view, Set<String> active, Set<String> mentioned) {
     Set<String> measured = new TreeSet<>();
     try {
-      String text = new String(new Metrics(view, 0).text(), StandardCharsets.UTF_8);
+      String text = new String(new Metrics(view, 0, List.of()).text(), StandardCharsets.UTF_8);
       for (Matcher sample = ACTIVE_METRIC.matcher(text); sample.find(); ) {
         measured.add(InstanceIds.stripInstanceNumber(sample.group(2)) + "@" + sample.group(1));
       }

@@ -5,8 +5,8 @@ import java.util.Map;
 
 /**
  * The authenticated, encrypted transport to the other nodes. It delivers membership views and
- * messages. Messages from one sender arrive in order but may be lost, and nodes may see different
- * views.
+ * messages. Messages may be lost, and nodes may see different views. Messages from one sender
+ * arrive in order, except that their traffic class may let small ones overtake large ones.
  */
 public interface ClusterLink extends AutoCloseable {
 
@@ -17,6 +17,13 @@ public interface ClusterLink extends AutoCloseable {
 
     /** Called for each received message, including this member's own broadcasts. */
     void received(String sender, Message message);
+
+    /**
+     * Returns whether a node is an executor, whose messages are throttled. Called on any thread.
+     */
+    default boolean isExecutor(String node) {
+      return false;
+    }
 
     /** Called when the bus rejects this leader's messages because it is no longer the leader. */
     default void outranked(String why) {}
@@ -40,11 +47,11 @@ public interface ClusterLink extends AutoCloseable {
 
   /**
    * Sends a message to one node, which may be this one. The message is dropped if the node is not
-   * connected. Never blocks for long.
+   * connected. Never blocks for long. A large message is encoded later, so it must not be modified.
    */
   void send(String member, Message message);
 
-  /** Sends a message to all nodes in the view, including this one. */
+  /** Sends a control message to all nodes in the view, including this one. */
   void broadcast(Message message);
 
   /**
@@ -69,6 +76,9 @@ public interface ClusterLink extends AutoCloseable {
   default void confirm(Runnable act) {
     act.run();
   }
+
+  /** Returns the load of the message queues. Thread-safe. */
+  List<QueueStatistics> queues();
 
   /** Disconnects gracefully, so that the other nodes immediately get a view without this node. */
   @Override

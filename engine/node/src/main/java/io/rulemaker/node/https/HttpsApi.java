@@ -20,6 +20,7 @@ import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The routes of a node's HTTPS server, as described by {@code openapi.json}. */
 record HttpsApi(
@@ -41,7 +43,8 @@ record HttpsApi(
     MemberAccess member,
     Analyzer analyzer,
     StateCache cache,
-    LongSupplier certificateExpiresAtMs) {
+    LongSupplier certificateExpiresAtMs,
+    Supplier<List<QueueStatistics>> queues) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -94,7 +97,9 @@ record HttpsApi(
   private void metrics(Exchange http) throws IOException {
     http.send(
         Metrics.CONTENT_TYPE,
-        new Metrics(visibleState(http.user()).view(), certificateExpiresAtMs.getAsLong()).text());
+        new Metrics(
+                visibleState(http.user()).view(), certificateExpiresAtMs.getAsLong(), queues.get())
+            .text());
   }
 
   private static void openApi(Exchange http) throws IOException {

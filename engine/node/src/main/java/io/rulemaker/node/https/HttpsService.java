@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class HttpsService implements AutoCloseable {
   private final Analyzer analyzer;
   private final TaskTimer timers;
   private final Set<InetAddress> members;
+  private final Supplier<List<QueueStatistics>> queues;
 
   private Server server;
   private TaskTimer.Timer next;
@@ -64,7 +66,8 @@ public final class HttpsService implements AutoCloseable {
       MemberAccess member,
       Analyzer analyzer,
       TaskTimer timers,
-      Set<InetAddress> members) {
+      Set<InetAddress> members,
+      Supplier<List<QueueStatistics>> queues) {
     this.settings = settings;
     this.console = console;
     this.node = node;
@@ -72,6 +75,7 @@ public final class HttpsService implements AutoCloseable {
     this.analyzer = analyzer;
     this.timers = timers;
     this.members = members;
+    this.queues = queues;
   }
 
   /** Starts the server, retrying periodically if it cannot start now. */
@@ -120,7 +124,7 @@ public final class HttpsService implements AutoCloseable {
     Router router = new Router(new Authentication(console, sessions, logins));
     sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
-    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs).addRoutes(router);
+    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues).addRoutes(router);
     SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
     sizeLimit.setHandler(router);
     ConnectionDeadlines deadlines = new ConnectionDeadlines(sizeLimit, members, timeouts);

@@ -23,6 +23,7 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
@@ -40,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +53,7 @@ public final class Metrics {
   private final Reply.State state;
   private final Cluster cluster;
   private final Uncertainty unknown;
+  private final List<QueueStatistics> queues;
   private final List<Gauge> gauges = new ArrayList<>();
 
   /** The samples of a gauge, keyed by their labels so that no series is reported twice. */
@@ -76,7 +79,8 @@ public final class Metrics {
     }
   }
 
-  public Metrics(StatusView view, long certificateExpiresAtMs) {
+  public Metrics(StatusView view, long certificateExpiresAtMs, List<QueueStatistics> queues) {
+    this.queues = queues;
     this.state = view.state();
     this.cluster = view.cluster();
     this.unknown = view.uncertainty();
@@ -90,6 +94,8 @@ public final class Metrics {
     fencings();
     links();
     lastNearMisses();
+    Gauge depth = gauge("bus_queue_depth", "Number of messages waiting in a queue of this node.");
+    queues.forEach(queue -> depth.value(queue.depth(), "queue", queue.name()));
     gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
         .value(certificateExpiresAtMs / 1000.0);
   }
@@ -97,7 +103,32 @@ public final class Metrics {
   MetricSnapshots snapshots() {
     MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(nearMissCounter());
     gauges.forEach(gauge -> all.metricSnapshot(gauge.snapshot()));
-    return all.build();
+    return all.metricSnapshot(
+            queueCounter(
+                "messages", "Messages that have passed a queue.", QueueStatistics::processed))
+        .metricSnapshot(
+            queueCounter(
+                "delay_seconds",
+                "Total wait of the messages that have passed a queue.",
+                queue -> queue.delayNs() / 1e9))
+        .metricSnapshot(
+            queueCounter(
+                "dropped", "Messages that a queue has discarded.", QueueStatistics::dropped))
+        .build();
+  }
+
+  private CounterSnapshot queueCounter(
+      String name, String help, ToDoubleFunction<QueueStatistics> value) {
+    CounterSnapshot.Builder counter =
+        CounterSnapshot.builder().name("rulemaker_bus_queue_" + name).help(help);
+    for (QueueStatistics queue : queues) {
+      counter.dataPoint(
+          CounterDataPointSnapshot.builder()
+              .labels(Labels.of("queue", queue.name()))
+              .value(value.applyAsDouble(queue))
+              .build());
+    }
+    return counter.build();
   }
 
   /** Returns the metrics in the Prometheus text format. */

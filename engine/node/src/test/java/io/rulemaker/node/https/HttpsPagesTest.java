@@ -116,6 +116,20 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
+  void metricsShowDepthAndDelayOfMessageQueues() throws Exception {
+    List<String> samples =
+        get("/metrics").body().lines().filter(it -> it.startsWith("rulemaker_bus_queue")).toList();
+
+    assertEquals(
+        List.of(
+            "rulemaker_bus_queue_delay_seconds_total{queue=\"control\"} 1.5",
+            "rulemaker_bus_queue_depth{queue=\"control\"} 2.0",
+            "rulemaker_bus_queue_dropped_total{queue=\"control\"} 1.0",
+            "rulemaker_bus_queue_messages_total{queue=\"control\"} 40.0"),
+        samples);
+  }
+
+  @Test
   void metricsConformToPrometheusFormat() throws Exception {
     cluster.fencings.add(
         new Reply.Fencing("a\"b\\c", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
@@ -169,7 +183,7 @@ class HttpsPagesTest extends HttpsTest {
             "rulemaker_near_miss_timestamp_seconds{node=\"n2\"} 5.0",
             "rulemaker_near_misses_total{local_stall=\"false\",node=\"n2\"} 2.0",
             "rulemaker_near_misses_total{local_stall=\"true\",node=\"n2\"} 1.0"),
-        new String(new Metrics(view, 0).text(), StandardCharsets.UTF_8)
+        new String(new Metrics(view, 0, List.of()).text(), StandardCharsets.UTF_8)
             .lines()
             .filter(line -> line.startsWith("rulemaker_near_miss"))
             .toList());
@@ -179,7 +193,9 @@ class HttpsPagesTest extends HttpsTest {
   void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
     Set<String> known = new TreeSet<>();
     StatusView view = StatusView.of((Reply.State) cluster.ask(new Command.Query()));
-    new Metrics(view, 0).snapshots().forEach(metric -> known.add(metric.getMetadata().getName()));
+    new Metrics(view, 0, List.of())
+        .snapshots()
+        .forEach(metric -> known.add(metric.getMetadata().getName()));
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       String text = Files.readString(Path.of("../../docs/monitoring", file));
       Set<String> watched =
@@ -278,7 +294,7 @@ class HttpsPagesTest extends HttpsTest {
   @Test
   void rejectsUnknownQueryParameterOnEveryGetRoute() throws Exception {
     Router router = new Router(null);
-    new HttpsApi("n1", null, null, null, null).addRoutes(router);
+    new HttpsApi("n1", null, null, null, null, null).addRoutes(router);
     for (Router.Route route : router.routes()) {
       if (route.method().equals("GET")) {
         String path = route.path().replaceAll("\\{\\w+}", "vip") + "?node=n1";

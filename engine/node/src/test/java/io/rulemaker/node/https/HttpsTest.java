@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -101,7 +102,8 @@ abstract class HttpsTest {
               pendingTimer = task;
               return () -> {};
             },
-            Set.of());
+            Set.of(),
+            () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)));
     // With a stopped clock, failed logins do not expire while a slow test counts them.
     service.start(timeouts, new LoginRateLimiter(() -> 0));
   }

@@ -52,7 +52,7 @@ class PossibleHolderReportTest {
 
   @Test
   void metricsNameHolderAndRemedy() throws IOException {
-    String metrics = new String(new Metrics(view, 0).text(), UTF_8);
+    String metrics = new String(new Metrics(view, 0, List.of()).text(), UTF_8);
 
     assertHasLine(metrics, "rulemaker_possible_holder.*node=\"n3\".*" + REMEDY + ".*\"db\"} 1.0");
     assertHasLine(metrics, "rulemaker_resource_unknown.*\"db\"} 1.0");
