@@ -429,6 +429,12 @@ final class TryCommand extends HarnessCommand {
               description = "Timeout for each phase, in seconds (default: 180).")
           int limitSeconds,
       @Option(
+              names = "--loss-detection",
+              defaultValue = "7",
+              paramLabel = "SECONDS",
+              description = "Loss detection time with --kafka, in seconds (default: 7).")
+          int lossDetectionSeconds,
+      @Option(
               names = "--kafka",
               description =
                   "Connect all nodes through a real Kafka broker. The executors run in two"
@@ -440,11 +446,15 @@ final class TryCommand extends HarnessCommand {
     checks.between(1, count - 1L, "--lost");
     checks.between(0, count, "--places");
     checks.atLeast(1, "--limit");
+    checks.between(1, 600, "--loss-detection");
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);
     ExecutorBench bench =
         new ExecutorBench(size, limitSeconds * 1000L, IDLE_PERIOD_MS, this::print);
     try {
-      return exitCode(kafka ? bench.runOnBroker(brokerClassPath()) : bench.runInProcess());
+      return exitCode(
+          kafka
+              ? bench.runOnBroker(brokerClassPath(), lossDetectionSeconds * 1000)
+              : bench.runInProcess());
     } catch (IOException | LinkException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }

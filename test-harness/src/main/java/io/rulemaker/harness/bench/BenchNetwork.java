@@ -64,6 +64,8 @@ final class BenchNetwork implements AutoCloseable {
   private final AtomicLong messages = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong decisions = new AtomicLong();
+  private final AtomicLong writes = new AtomicLong();
+  private final LeaderProgress progress = new LeaderProgress();
 
   private final AtomicLong views = new AtomicLong();
   private final Deque<String> notes = new ArrayDeque<>();
@@ -139,7 +141,19 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   Map<String, Long> counts() {
-    return Map.of("messages", messages.get(), "bytes", bytes.get(), "decisions", decisions.get());
+    return Map.of(
+        "messages",
+        messages.get(),
+        "bytes",
+        bytes.get(),
+        "decisions",
+        decisions.get(),
+        "writes",
+        writes.get());
+  }
+
+  LeaderProgress progress() {
+    return progress;
   }
 
   private synchronized void retainNote(String note) {
@@ -273,6 +287,9 @@ final class BenchNetwork implements AutoCloseable {
     void step(MemberInput input) {
       if (!removed) {
         List<MemberOutput> outputs = participant.step(input, System.currentTimeMillis());
+        if (name.equals(ExecutorBench.LEADER)) {
+          progress.observe(input, outputs);
+        }
         reportLeadership();
         outputs.forEach(this::execute);
       }
@@ -291,6 +308,7 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.Broadcast cast) {
         transmit(null, wire.write(new Envelope(name, 0, cast.message())));
       } else if (output instanceof MemberOutput.Store store) {
+        writes.incrementAndGet();
         thread.execute(() -> step(new MemberInput.Stored(store.writeId())));
       } else if (output instanceof MemberOutput.Decide decide) {
         thread.execute(() -> decide(decide));
@@ -311,15 +329,13 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.CancelTimer timer) {
         cancel(timer.timer());
       } else if (output instanceof MemberOutput.Publish publish
-          && publish.effect() instanceof Effect.Decided) {
-        decisions.incrementAndGet();
-      } else if (output instanceof MemberOutput.Publish publish
           && publish.effect() instanceof Effect.Note note) {
         retainNote(name + ": " + note.text());
       }
     }
 
     private void decide(MemberOutput.Decide request) {
+      decisions.incrementAndGet();
       step(
           new MemberInput.Decided(
               request.requestId(), TransitionPlan.of(scheduler.decide(request.snapshot()))));

@@ -29,21 +29,23 @@ final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;
   private static final int PARTITIONS = 128;
 
-  /** The loss detection time of the Kafka benchmarks, in ms. */
+  /** The default loss detection time of the Kafka benchmarks, in ms. */
   static final int LEASE_MS = (int) LossDetection.DEFAULT.ms();
 
   private final int count;
   private final int lost;
+  private final int lossDetectionMs;
   private final Path directory;
   private final LocalBroker broker;
   private final BenchNetwork network;
   private final Map<String, Process> hosts = new LinkedHashMap<>();
 
   /** Starts a broker from the Kafka server jars on the given class path. */
-  BrokerFleet(int count, int lost, String classPath)
+  BrokerFleet(int count, int lost, String classPath, int lossDetectionMs)
       throws IOException, InterruptedException, LinkException {
     this.count = count;
     this.lost = lost;
+    this.lossDetectionMs = lossDetectionMs;
     this.directory = Files.createTempDirectory("rulemaker-bench-broker");
     new ClusterKeys(keys()).create(List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
     this.broker =
@@ -52,7 +54,8 @@ final class BrokerFleet implements ExecutorFleet {
     Runtime.getRuntime().addShutdownHook(new Thread(broker::close));
     broker.awaitStart();
     createTopics();
-    this.network = new BenchNetwork(name -> channel(name, broker.address(), keys(), false));
+    this.network =
+        new BenchNetwork(name -> channel(name, broker.address(), keys(), lossDetectionMs, false));
   }
 
   /** Creates the topics with extra partitions, as docs/reference/kafka.md recommends. */
@@ -70,10 +73,11 @@ final class BrokerFleet implements ExecutorFleet {
     }
   }
 
-  static MemberChannel channel(String name, String broker, Path keys, boolean executor) {
+  static MemberChannel channel(
+      String name, String broker, Path keys, int lossDetectionMs, boolean executor) {
     Path key = new ClusterKeys(keys).of(name).key();
     return new KafkaChannel(
-        new KafkaSettings(name, "bench", broker, Map.of(), 1, key, LEASE_MS, executor));
+        new KafkaSettings(name, "bench", broker, Map.of(), 1, key, lossDetectionMs, executor));
   }
 
   private Path keys() {
@@ -87,7 +91,7 @@ final class BrokerFleet implements ExecutorFleet {
 
   @Override
   public long leaseMs() {
-    return LEASE_MS;
+    return lossDetectionMs;
   }
 
   @Override
@@ -101,17 +105,25 @@ final class BrokerFleet implements ExecutorFleet {
     return BenchProcess.start(
         List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g", "-Xss256k"),
         BrokerFleet.class,
-        List.of(broker.address(), keys().toString(), String.valueOf(from), String.valueOf(to)),
+        List.of(
+            broker.address(),
+            keys().toString(),
+            String.valueOf(from),
+            String.valueOf(to),
+            String.valueOf(lossDetectionMs)),
         directory.resolve("executors-" + from + ".log"));
   }
 
   /**
-   * Runs executors. Arguments: broker address, key directory, first index, and exclusive end index.
+   * Runs executors. Arguments: broker address, key directory, first index, exclusive end index, and
+   * loss detection time in ms.
    */
   public static void main(String[] args) throws InterruptedException, IOException, LinkException {
-    BenchNetwork network = new BenchNetwork(name -> channel(name, args[0], Path.of(args[1]), true));
+    int lossDetectionMs = Integer.parseInt(args[4]);
+    BenchNetwork network =
+        new BenchNetwork(name -> channel(name, args[0], Path.of(args[1]), lossDetectionMs, true));
     for (String name : ExecutorFleet.names(Integer.parseInt(args[2]), Integer.parseInt(args[3]))) {
-      network.attach(name, ExecutorFleet.executor(name, LEASE_MS));
+      network.attach(name, ExecutorFleet.executor(name, lossDetectionMs));
     }
     network.open();
     BenchProcess.haltWithParent();

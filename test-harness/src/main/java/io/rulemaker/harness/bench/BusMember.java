@@ -74,6 +74,6 @@ final class BusMember {
                 peers,
                 new ClusterKeys(keys).of(name).key(),
                 JGROUPS_LEASE_MS))
-        : BrokerFleet.channel(name, bus, keys, false);
+        : BrokerFleet.channel(name, bus, keys, BrokerFleet.LEASE_MS, false);
   }
 }

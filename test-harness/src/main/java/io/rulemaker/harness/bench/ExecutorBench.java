@@ -10,12 +10,15 @@ import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Benchmarks one leader with hundreds of executors in real time, using the real member, scheduler
  * and executors. Agents are no-ops.
+ *
+ * <p>A phase ends when the last executor has completed it. The executors do not wait for each
+ * other, so connecting includes the admission and the starts of the earlier ones.
  *
  * @param timeoutMs the timeout of each phase
  * @param idleMs how long to measure the idle cluster
@@ -40,9 +43,9 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
   }
 
   /** Like {@link #runInProcess}, but over a Kafka broker started from the given class path. */
-  public boolean runOnBroker(String classPath)
+  public boolean runOnBroker(String classPath, int lossDetectionMs)
       throws IOException, InterruptedException, LinkException {
-    return run(new BrokerFleet(size.executors(), size.lost(), classPath));
+    return run(new BrokerFleet(size.executors(), size.lost(), classPath, lossDetectionMs));
   }
 
   private boolean run(ExecutorFleet fleet) throws IOException, InterruptedException, LinkException {
@@ -54,22 +57,25 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
           .network()
           .attach(LEADER, new Member(settings, PolicySet.builtIn(), new MemberDocument(0, 0, cib)));
       fleet.start();
-      if (!awaitAllMonitored(fleet.network(), Set.of(), startup)) {
+      startup.report("leader started");
+
+      ResourceUsage total = new ResourceUsage(fleet, out);
+      LeaderProgress progress = fleet.network().progress();
+      if (!measure(fleet, "connecting", () -> progress.connected() == size.executors())
+          || !measure(fleet, "admission", () -> progress.admitted() == size.executors())
+          || !measure(fleet, "starting", () -> areAllMonitored(fleet.network(), Set.of()))) {
         return false;
       }
-      startup.report(
-          "cluster of " + size.executors() + " executors started, all monitors reported");
+      total.report("total for " + size.executors() + " executors");
 
       ResourceUsage idle = new ResourceUsage(fleet, out);
       Thread.sleep(idleMs);
       idle.report(idleMs / 1000 + " s idle");
 
-      ResourceUsage recovery = new ResourceUsage(fleet, out);
       fleet.killSome();
       Set<String> killed = Set.copyOf(ExecutorFleet.names(0, size.lost()));
-      boolean recovered = awaitAllMonitored(fleet.network(), killed, recovery);
-      recovery.report(size.lost() + " executors lost, all their resources monitored elsewhere");
-      return recovered;
+      String recovery = "recovery from " + size.lost() + " lost executors";
+      return measure(fleet, recovery, () -> areAllMonitored(fleet.network(), killed));
     }
   }
 
@@ -79,20 +85,29 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
     return new MemberSettings(node, "bench", votes, leaseMs, "run-1");
   }
 
-  /** Waits until the leader is idle and every resource is monitored on a surviving executor. */
-  private boolean awaitAllMonitored(BenchNetwork network, Set<String> killed, ResourceUsage phase)
+  /** Returns whether the leader is idle and every resource is monitored on a surviving executor. */
+  private boolean areAllMonitored(BenchNetwork network, Set<String> killed) {
+    return network.progress().monitored(killed) == size.executors()
+        && network
+            .state(LEADER, timeoutMs)
+            .filter(Reply.State::settled)
+            .filter(state -> ExecutorCluster.monitored(state.cib(), killed) == size.executors())
+            .isPresent();
+  }
+
+  /** Waits for the end of a phase, and reports its usage. Returns false if it times out. */
+  private boolean measure(ExecutorFleet fleet, String phase, BooleanSupplier done)
       throws InterruptedException {
-    Predicate<Reply.State> done =
-        state ->
-            state.settled() && ExecutorCluster.monitored(state.cib(), killed) == size.executors();
-    while (network.state(LEADER, timeoutMs).filter(done).isEmpty()) {
-      if (phase.elapsedMs() > timeoutMs) {
-        phase.report("TIMED OUT waiting until all resources are monitored");
-        network.notes().forEach(note -> out.accept("  notice from " + note));
+    ResourceUsage usage = new ResourceUsage(fleet, out);
+    while (!done.getAsBoolean()) {
+      if (usage.elapsedMs() > timeoutMs) {
+        usage.report(phase + " TIMED OUT");
+        fleet.network().notes().forEach(note -> out.accept("  notice from " + note));
         return false;
       }
       Thread.sleep(POLL_INTERVAL_MS);
     }
+    usage.report(phase);
     return true;
   }
 }

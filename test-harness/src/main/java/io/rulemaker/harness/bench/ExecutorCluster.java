@@ -62,11 +62,20 @@ record ExecutorCluster(int executors, int places) {
   }
 
   private String constraints() {
-    StringBuilder constraints = new StringBuilder();
-    constraints.append(
-        """
+    if (places == 0) {
+      return """
         <rsc_location id="only" rsc-pattern="^r"><rule id="only-r" score="-INFINITY">
         <expression id="e" attribute="#kind" operation="ne" value="remote"/></rule></rsc_location>
+        """;
+    }
+    // Constraints are ignored until their executor has joined. Without this rule, which matches no
+    // node, a resource would until then be probed on all other executors.
+    StringBuilder constraints =
+        new StringBuilder(
+            """
+        <rsc_location id="only" rsc-pattern="^r" resource-discovery="exclusive">
+        <rule id="only-r" score="0"><expression id="e" attribute="#uname" operation="not_defined"/>
+        </rule></rsc_location>
         """);
     for (int i = 0; i < executors; i++) {
       for (int place = 0; place < places; place++) {

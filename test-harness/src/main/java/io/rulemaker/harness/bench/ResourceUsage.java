@@ -26,7 +26,11 @@ final class ResourceUsage {
     return (System.nanoTime() - startedNanos) / 1_000_000;
   }
 
-  /** Prints the usage of this process and of each child process, one line each. */
+  /**
+   * Prints the usage of this process and of each child process, one line each. If the executors are
+   * child processes, this process is the leader, with its Kafka clients, decisions, garbage
+   * collection and JIT compiler.
+   */
   void report(String phase) {
     Runtime runtime = Runtime.getRuntime();
     Map<String, Long> counts = new HashMap<>(fleet.network().counts());
@@ -34,14 +38,16 @@ final class ResourceUsage {
     out.accept(
         String.format(
             Locale.ROOT,
-            "%s: %.1f s, CPU %s, heap %d MB, %d messages, %d bytes, %d decisions",
+            "%s: %.1f s, %s %s, heap %d MB, %d messages, %d bytes, %d decisions, %d writes",
             phase,
             elapsedMs() / 1000.0,
+            fleet.processes().isEmpty() ? "CPU of all nodes" : "leader CPU",
             cpuUsage(ProcessHandle.current()),
             (runtime.totalMemory() - runtime.freeMemory()) >> 20,
             counts.get("messages"),
             counts.get("bytes"),
-            counts.get("decisions")));
+            counts.get("decisions"),
+            counts.get("writes")));
     fleet.processes().forEach(this::reportChild);
   }
 

@@ -20,6 +20,15 @@ class ExecutorBenchTest {
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
     assertTrue(
         new ExecutorBench(size, 60_000, 0, reported::add).runInProcess(), reported::toString);
-    assertEquals(3, reported.size());
+    assertEquals(
+        List.of(
+            "leader started",
+            "connecting",
+            "admission",
+            "starting",
+            "total for 12 executors",
+            "0 s idle",
+            "recovery from 4 lost executors"),
+        reported.stream().map(line -> line.substring(0, line.indexOf(':'))).toList());
   }
 }
