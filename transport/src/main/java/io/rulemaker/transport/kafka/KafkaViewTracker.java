@@ -104,10 +104,11 @@ final class KafkaViewTracker {
    * On an executor, the list omits all other executors.
    */
   private List<String> present() {
-    List<String> all = new ArrayList<>(memberPresence.members());
+    List<String> members = memberPresence.members();
+    List<String> all = new ArrayList<>(members);
     List<String> others =
         settings.get().executor() ? List.of(settings.get().node()) : executors.members();
-    others.stream().filter(name -> !all.contains(name)).sorted().forEach(all::add);
+    others.stream().filter(name -> !members.contains(name)).sorted().forEach(all::add);
     return all;
   }
 
