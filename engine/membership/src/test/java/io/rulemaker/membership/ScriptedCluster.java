@@ -81,6 +81,9 @@ final class ScriptedCluster implements Watcher {
 
   boolean toleratesFailures;
 
+  /** The number of heartbeats that each node has received. */
+  final Map<String, Integer> heartbeats = new TreeMap<>();
+
   /** The duration of a start, in ms. */
   long startMs = 10;
 
@@ -421,6 +424,10 @@ final class ScriptedCluster implements Watcher {
 
   @Override
   public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.Heartbeat) {
+      heartbeats.merge(node, 1, Integer::sum);
+    }
     if (input instanceof MemberInput.MessageReceived received
         && received.message() instanceof MemberMessage.FullStatus full) {
       statuses.add(Map.entry(node, full));

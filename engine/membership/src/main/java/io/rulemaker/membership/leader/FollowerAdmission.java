@@ -31,11 +31,19 @@ import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Admits a member or an executor as a follower of an established leader. */
 public final class FollowerAdmission {
+  private static final String BATCH_TIMER = "admission batch";
+
+  /** The time between two batches of new executors, in ms per connected executor. */
+  private static final long BATCH_MS_PER_EXECUTOR = 50;
+
+  private static final long MAX_BATCH_MS = 10_000;
+
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
@@ -63,6 +71,10 @@ public final class FollowerAdmission {
 
   /** The number of the first request to a member, and the time of the last one in ms. */
   private record Fetch(long firstNumber, long sentMs) {}
+  /** The latest registration of each new executor that waits for the next batch. */
+  private final Map<String, RegisterExecutor> collected = new LinkedHashMap<>();
+
+  private boolean collecting;
 
   FollowerAdmission(
       LeaderContext leader,
@@ -158,10 +170,49 @@ public final class FollowerAdmission {
     schedule(node, vote.instance(), () -> completeAdmission(node, joining, vote));
   }
 
-  /** Admits an executor, which repeats its registration until it gets a response. */
+  /**
+   * Admits an executor, which repeats its registration until it gets a response. A new executor
+   * causes a write and a decision, whose cost grows with the cluster, so those that arrive in quick
+   * succession are admitted together. One that may be running resources never waits.
+   */
   void admit(String node, RegisterExecutor request) {
+    if (request.term() != term.number()) {
+      return;
+    }
+    if (registry.mayRunResources(node) || !request.holds().isEmpty()) {
+      collected.remove(node);
+      admitNow(node, request);
+    } else if (collecting) {
+      collected.put(node, request);
+    } else {
+      beginBatch();
+      admitNow(node, request);
+    }
+  }
+
+  private void beginBatch() {
+    collecting = true;
+    out.timer(BATCH_TIMER, Math.min(MAX_BATCH_MS, BATCH_MS_PER_EXECUTOR * view.executors().size()));
+  }
+
+  /** Admits the collected executors when their timer expires. Ignores all other timers. */
+  void handleTimer(String name) {
+    if (!name.equals(BATCH_TIMER)) {
+      return;
+    }
+    collecting = false;
+    if (!collected.isEmpty()) {
+      beginBatch();
+      loop.submit(new Event.DecisionsPaused(true));
+      collected.forEach(this::admitNow);
+      collected.clear();
+      loop.submit(new Event.DecisionsPaused(false));
+    }
+  }
+
+  private void admitNow(String node, RegisterExecutor request) {
     String instance = request.instance();
-    if (request.term() != term.number() || !view.executors().contains(node)) {
+    if (!view.executors().contains(node)) {
       return;
     }
     if (!instance.equals(term.followers().instance(node))) {

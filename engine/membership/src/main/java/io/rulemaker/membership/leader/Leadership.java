@@ -144,6 +144,7 @@ public record Leadership(
     } else {
       commands.dampening().handleTimer(name);
       reports.handleTimer(name);
+      admission.handleTimer(name);
       loop.handleTimer(name);
     }
   }

@@ -23,6 +23,8 @@ import java.util.TreeMap;
 
 /** Sends a leader's heartbeats, and vote requests to the members that are not its followers. */
 public final class Heartbeats {
+  private static final int HEARTBEATS_PER_EXECUTOR_HEARTBEAT = 3;
+
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
@@ -36,6 +38,7 @@ public final class Heartbeats {
   private final CommittedCib committed;
   private final FencingCoordinator fencings;
   private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
+  private final Map<String, Long> unregisteredSinceMs = new HashMap<>();
 
   /** For each migration target, the time from which heartbeats list it, in ms. */
   private final Map<String, Long> migrationTargetSinceMs = new TreeMap<>();
@@ -44,6 +47,9 @@ public final class Heartbeats {
   private final Set<String> readyTargets = new HashSet<>();
 
   private long lastSentMs;
+
+  /** The last heartbeat that was also sent to the registered executors; null before the first. */
+  private Heartbeat lastToAll;
 
   /** When this leader last resumed its heartbeats after a stall of its own, in ms. */
   private long resumedMs = Long.MIN_VALUE;
@@ -78,12 +84,47 @@ public final class Heartbeats {
     Heartbeat heartbeat = create(quorate);
     watchdog.recordMigrationTargets(heartbeat);
     acknowledgeMigration(self.name(), lastSentMs);
-    out.broadcast(heartbeat);
+    send(heartbeat);
     if (disk.promised() > term) {
       return; // Do not request votes for this term, because a re-election is in progress.
     }
     witness.requestVote(term);
     view.members().stream().filter(node -> !followers.has(node)).forEach(this::requestVote);
+  }
+
+  /**
+   * Sends a heartbeat, but only about once per lease to the registered executors, unless it has
+   * news for them. There may be hundreds, and the lease does not depend on them.
+   */
+  private void send(Heartbeat heartbeat) {
+    List<String> registering = updateRegistering();
+    if (view.executors().isEmpty()
+        || lastToAll == null
+        || !heartbeat.quorate()
+        || !lastToAll.quorate()
+        || heartbeat.lossDetectionMs() != lastToAll.lossDetectionMs()
+        || heartbeat.sentMs() - lastToAll.sentMs()
+            >= HEARTBEATS_PER_EXECUTOR_HEARTBEAT * heartbeat.lossDetection().heartbeatMs()) {
+      lastToAll = heartbeat;
+      out.broadcast(heartbeat);
+    } else {
+      out.sendAll(view.others(), heartbeat);
+      out.sendAll(registering, heartbeat);
+    }
+  }
+
+  /**
+   * Returns the executors that have been expected to register for less than a lease. One that takes
+   * longer is waiting for admission or is overloaded, and more heartbeats would not help it.
+   */
+  private List<String> updateRegistering() {
+    List<String> nodes =
+        view.executors().stream().filter(node -> !followers.isIntroduced(node)).toList();
+    unregisteredSinceMs.keySet().retainAll(Set.copyOf(nodes));
+    nodes.forEach(node -> unregisteredSinceMs.putIfAbsent(node, self.nowMs()));
+    return nodes.stream()
+        .filter(node -> self.nowMs() - unregisteredSinceMs.get(node) < self.leaseMs())
+        .toList();
   }
 
   public Heartbeat create(boolean quorate) {
