@@ -93,6 +93,9 @@ final class OperationHistoryWriter {
         int expected = expected(action, result);
         long atSeconds = MigrationOrder.timeOf(cib.status(), event.request(), nowSeconds);
         history.record(action, expected, ending(event.key(), result, atSeconds));
+        if (startsInstance(event.request())) {
+          recordAgent(cib, state, event.request());
+        }
         unlockUnlessStopped(cib, state, event);
         if (action.is(Task.STOP) && isExpectedResult(ExitCode.OK, result)) {
           LockedHistories.lock(cib.status(), state, action);
@@ -243,14 +246,9 @@ final class OperationHistoryWriter {
     long atSeconds = MigrationOrder.timeOf(cib.status(), request, nowSeconds);
     if (request.probes()) {
       removeEndedMonitors(cib.status().operations(state, request.resource()), request.resource());
-      // Record the agent that was probed. If it is not the configured agent, the scheduler replaces
-      // the resource.
-      for (Element history : cib.status().histories(state, request.resource())) {
-        history
-            .set("class", agent.standard())
-            .set("provider", agent.provider())
-            .set("type", agent.type());
-      }
+    }
+    if (request.probes() || startsInstance(request)) {
+      recordAgent(cib, state, request);
     }
     OperationRecord record =
         new OperationRecord(
@@ -269,6 +267,24 @@ final class OperationHistoryWriter {
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
     unlockUnlessStopped(cib, state, event);
     cib.statusChanged();
+  }
+
+  private static boolean startsInstance(OperationRequest request) {
+    return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
+  }
+
+  /**
+   * Records the agent that started or found an instance. If it is not the configured agent, the
+   * scheduler restarts the resource. The history of a failed resource outlives a change of agent.
+   */
+  private static void recordAgent(WorkingCib cib, Element state, OperationRequest request) {
+    AgentId agent = request.agent();
+    for (Element history : cib.status().histories(state, request.resource())) {
+      history
+          .set("class", agent.standard())
+          .set("provider", agent.provider())
+          .set("type", agent.type());
+    }
   }
 
   /**
