@@ -109,6 +109,7 @@ class WireFormatTest {
         new Event.HistoryCleared(null, "web1", true),
         new Event.FailureReported("db", "web1"),
         new Event.ClockStepped(),
+        new Event.DispatchResumed(),
         new Event.HoldersChanged(
             List.of(new Holder("web3", Holder.Contact.LEFT, "db", false)), true),
         new Event.PoliciesChanged(),

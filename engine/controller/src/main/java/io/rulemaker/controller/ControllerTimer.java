@@ -15,6 +15,12 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     Require.present(kind, "kind");
   }
 
+  /** Returns the timer that limits the wait for the result of an operation. */
+  public static ControllerTimer of(Effect.PerformOperation operation) {
+    return new ControllerTimer(
+        Kind.ACTION, operation.term(), operation.key().transition(), operation.key().action());
+  }
+
   /** The purpose of a timer. */
   public enum Kind {
     /** The result of an action is overdue (L-14). */

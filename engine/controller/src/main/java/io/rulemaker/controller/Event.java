@@ -264,6 +264,9 @@ public sealed interface Event extends Message {
     }
   }
 
+  /** Actions that were skipped because they could not be dispatched in time are possible now. */
+  record DispatchResumed() implements Event {}
+
   /** A local policy file changed, or an operator enabled a disabled policy. */
   record PoliciesChanged() implements Event {}
 

@@ -59,6 +59,8 @@ final class EventHandler {
       if (e.unblocked()) {
         controller.requestDecision("a blocked resource is no longer held by another node");
       }
+    } else if (event instanceof Event.DispatchResumed) {
+      controller.requestDecision("skipped actions can be dispatched now");
     } else if (event instanceof Event.ClockStepped) {
       controller.abortAndDecide("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {

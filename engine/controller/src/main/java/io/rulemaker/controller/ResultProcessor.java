@@ -71,7 +71,7 @@ final class ResultProcessor {
     OperationResult result = event.result();
     if (wasRejected(result)) {
       OperationHistoryWriter.recordRejected(cib, event);
-      if (result.equals(OperationResult.refused())) {
+      if (result.equals(OperationResult.refused()) || result.equals(OperationResult.expired())) {
         controller.transition().block(action.id());
         return;
       }

@@ -73,7 +73,7 @@ class FullDiskTest {
     assertFalse(ScriptedCluster.text(cluster.machine("b").disk().cib()).contains("large"));
 
     cluster.machine("a").powerOff();
-    cluster.run(60_000);
+    cluster.run(300_000); // Long enough for a start and a stop to time out.
 
     assertEquals(List.of("a"), fencedNodes());
     assertEquals(Set.of("c"), cluster.nodesOf("db"), cluster::describe);
@@ -95,5 +95,53 @@ class FullDiskTest {
     assertEquals(cluster.machine("b").state().term(), x.disk().promised());
     assertEquals(List.of("a"), fencedNodes());
     assertEquals(Set.of("x"), cluster.nodesOf("db"));
+  }
+
+  /** Loses the leader, which runs db, while the other two members cannot commit a change. */
+  private void loseLeaderWithoutWriteQuorum() {
+    start("a");
+    fill("b");
+    cluster.setProperty("large", "x".repeat(100_000));
+    cluster.run(1_000);
+    cluster.performed.clear();
+    cluster.machine("a").powerOff();
+  }
+
+  @Test
+  void actionThatCannotBeDispatchedDoesNotFailAndRunsAfterRepair() {
+    loseLeaderWithoutWriteQuorum();
+    cluster.run(300_000);
+
+    assertEquals(List.of("a"), fencedNodes());
+    assertEquals(List.of(), cluster.performed);
+    Reply.State state = cluster.machine("c").state();
+    assertTrue(state.settled());
+    assertFalse(ScriptedCluster.text(state.cib()).contains("fail-count"));
+    assertTrue(state.notes().toString().contains("cannot dispatch"), state.notes()::toString);
+
+    cluster.virtual.machine("b").disk().setFull(false);
+    cluster.run(15_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertFalse(cluster.machine("c").state().notes().toString().contains("cannot dispatch"));
+  }
+
+  /** A start may take 80 s: its own timeout plus {@code cluster-delay}. */
+  @Test
+  void timeoutOfDeferredActionBeginsAtDispatch() {
+    loseLeaderWithoutWriteQuorum();
+    cluster.startMs = 19_000;
+    cluster.run(70_000);
+
+    cluster.virtual.machine("b").disk().setFull(false);
+    cluster.run(60_000);
+
+    assertEquals(
+        List.of("start", "monitor"),
+        cluster.performed.stream()
+            .filter(action -> action.request().resource().equals("db"))
+            .map(action -> action.request().task())
+            .toList());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
   }
 }

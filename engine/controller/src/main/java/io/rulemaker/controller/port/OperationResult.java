@@ -65,6 +65,11 @@ public record OperationResult(
     return undelivered("another node may be running the resource");
   }
 
+  /** Creates the result of an action that the leader could not dispatch within its timeout. */
+  public static OperationResult expired() {
+    return undelivered("the action could not be dispatched within its timeout");
+  }
+
   /** Creates the confirmation that a recurring operation with a start delay has been scheduled. */
   public static OperationResult scheduled(int expectedExitCode) {
     return new OperationResult(expectedExitCode, ExecutionStatus.DONE, NOT_RUN_YET, "", 0);

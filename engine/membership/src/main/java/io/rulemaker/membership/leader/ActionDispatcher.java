@@ -1,5 +1,6 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
@@ -24,6 +25,7 @@ import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -153,10 +155,35 @@ final class ActionDispatcher {
       term.whenLeaseValid(
           () -> {
             if (control.controller().isAwaitingResult(action)) {
+              control.restartTimeout(action);
               send(action);
             }
           });
     }
+  }
+
+  /**
+   * Returns the event for an expired timer of the controller. An action that is still deferred is
+   * skipped. It must not fail, because a failed stop would get a healthy node fenced.
+   */
+  Event handleTimer(ControllerTimer timer) {
+    PerformOperation action = registry.barrier().expire(timer).orElse(null);
+    if (action == null || !control.controller().isAwaitingResult(action)) {
+      return new Event.TimerFired(timer);
+    }
+    String reason =
+        isListed(action)
+            ? "it has not registered with the leader; check its service and its disk"
+            : "a quorum has not stored the configuration; check the disks of the members";
+    control.note("cannot dispatch actions to " + action.node() + ": " + reason);
+    return action.finished(OperationResult.expired());
+  }
+
+  /** Returns the event that requests a decision, once a skipped action would pass the barrier. */
+  Optional<Event> resumeExpired() {
+    return registry.barrier().releaseExpired(this::isListed)
+        ? Optional.of(new Event.DispatchResumed())
+        : Optional.empty();
   }
 
   /** Rejects all deferred actions because a new decision is due. */

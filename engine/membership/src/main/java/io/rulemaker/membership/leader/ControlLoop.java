@@ -141,7 +141,7 @@ public final class ControlLoop {
     if (holders.handleTimer(name)) {
       submit(List.of());
     }
-    control.handleTimer(name).ifPresent(this::submit);
+    control.handleTimer(name).map(dispatcher::handleTimer).ifPresent(this::submit);
     pause.handleTimer(name).ifPresent(this::submit);
   }
 
@@ -200,10 +200,11 @@ public final class ControlLoop {
         advanceMembership();
       }
     } else if (effect instanceof Effect.SetTimer timer) {
-      control.setTimer(timer.timer(), timer.delayMs());
+      control.setTimer(timer);
     } else if (effect instanceof Effect.Note note) {
       control.note(note.text());
     } else if (effect instanceof Effect.Decided decided) {
+      registry.barrier().forgetExpired();
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
     } else if (effect instanceof Effect.TransitionEnded ended) {
@@ -308,6 +309,7 @@ public final class ControlLoop {
     registry
         .leaveRequests()
         .releaseUnlisted(replication.isSoleWriter(), replication.idle(), this::isLeaveCommitted);
+    dispatcher.resumeExpired().ifPresent(this::submit);
   }
 
   /**

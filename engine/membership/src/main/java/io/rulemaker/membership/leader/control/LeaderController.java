@@ -55,7 +55,7 @@ public final class LeaderController {
   private final Controller controller;
   private final StreamRecorder recorder;
   private final DecisionInputs inputs;
-  private final Map<String, ControllerTimer> timers = new LinkedHashMap<>();
+  private final Map<String, Effect.SetTimer> timers = new LinkedHashMap<>();
   private boolean started;
   private long lastDecided;
   private long lastCompleted;
@@ -238,15 +238,24 @@ public final class LeaderController {
     return controller.undecided();
   }
 
-  public void setTimer(ControllerTimer timer, long delayMs) {
-    String name = TIMER + timer.kind() + " " + timer.number() + " " + timer.action();
-    timers.put(name, timer);
-    out.timer(name, delayMs);
+  public void setTimer(Effect.SetTimer request) {
+    String name = nameOf(request.timer());
+    timers.put(name, request);
+    out.timer(name, request.delayMs());
   }
 
-  /** Returns the event for an expired timer, or empty if the controller did not set that timer. */
-  public Optional<Event> handleTimer(String name) {
-    return Optional.ofNullable(timers.remove(name)).map(Event.TimerFired::new);
+  private static String nameOf(ControllerTimer timer) {
+    return TIMER + timer.kind() + " " + timer.number() + " " + timer.action();
+  }
+
+  /** Restarts the timeout of an action that is dispatched later than the controller assumes. */
+  public void restartTimeout(Effect.PerformOperation action) {
+    Optional.ofNullable(timers.get(nameOf(ControllerTimer.of(action)))).ifPresent(this::setTimer);
+  }
+
+  /** Returns the timer that has expired, or empty if the controller did not set that timer. */
+  public Optional<ControllerTimer> handleTimer(String name) {
+    return Optional.ofNullable(timers.remove(name)).map(Effect.SetTimer::timer);
   }
 
   public void cancelTimers() {

@@ -1,5 +1,6 @@
 package io.rulemaker.membership.leader.registry;
 
+import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.core.MemberView;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Defers each action until the persisted CIB lists its node ({@link NodeRegistry}). Otherwise the
@@ -22,6 +25,9 @@ public final class RegistrationBarrier {
   private final Term term;
   private final LeaderController control;
   private final Map<String, List<PerformOperation>> deferred = new LinkedHashMap<>();
+
+  /** The actions of the last decision that were deferred for too long. They are never sent. */
+  private final List<PerformOperation> expired = new ArrayList<>();
 
   /** What happens to an action. */
   public enum Verdict {
@@ -71,16 +77,41 @@ public final class RegistrationBarrier {
     return actions;
   }
 
-  /** Returns the targets of the deferred live migrations. */
+  /** Ends the wait of the deferred action that a timer belongs to, and returns that action. */
+  public Optional<PerformOperation> expire(ControllerTimer timer) {
+    Optional<PerformOperation> found =
+        deferredActions().filter(action -> ControllerTimer.of(action).equals(timer)).findFirst();
+    found.ifPresent(
+        action -> {
+          deferred.get(action.node()).remove(action);
+          expired.add(action);
+        });
+    return found;
+  }
+
+  /** Removes the expired actions that would pass now, and returns whether there were any. */
+  public boolean releaseExpired(Predicate<PerformOperation> isCommitted) {
+    return expired.removeIf(action -> !isAwaited(action.node()) && isCommitted.test(action));
+  }
+
+  /** Drops the expired actions, because a new decision replaces them. */
+  public void forgetExpired() {
+    expired.clear();
+  }
+
+  private Stream<PerformOperation> deferredActions() {
+    return deferred.values().stream().flatMap(List::stream);
+  }
+
+  /** Returns the targets of the deferred and expired live migrations. */
   List<Holder> migrationTargets() {
-    return deferred.values().stream()
-        .flatMap(List::stream)
+    return Stream.concat(deferredActions(), expired.stream())
         .flatMap(action -> ExclusionGuard.arrivalOf(action.request()).stream())
         .toList();
   }
 
   public List<PerformOperation> drainAll() {
-    List<PerformOperation> actions = deferred.values().stream().flatMap(List::stream).toList();
+    List<PerformOperation> actions = deferredActions().toList();
     deferred.clear();
     return actions;
   }
