@@ -213,7 +213,9 @@ final class ReplayWatcher implements Watcher {
     connected.remove(node);
     ActualState actual = cluster.virtual().actualState();
     for (String service : actual.servicesOn(node)) {
-      actual.violated(node + " left the cluster while " + service + " was still running on it");
+      if (!leave.clean() || !cluster.mayLeaveRunning(node, service)) {
+        actual.violated(node + " left the cluster while " + service + " was still running on it");
+      }
     }
   }
 

@@ -22,16 +22,20 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The cluster of a replay: a {@link VirtualCluster} without random events. Applies the actions of
@@ -61,6 +65,9 @@ final class ReplayedCluster {
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
   private final Map<TransitionGraph, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
+
+  /** The unmanaged instances on each node, as of the last decision that saw it shutting down. */
+  private final Map<String, Set<String>> unmanagedAtShutdown = new HashMap<>();
 
   private final Element initial;
   private MemberDocument backup;
@@ -136,7 +143,25 @@ final class ReplayedCluster {
     Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
     detector.check(snapshot, decision);
     reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
+    for (Node node : decision.cluster().nodes) {
+      if (node.online() && node.shuttingDown()) {
+        unmanagedAtShutdown.put(node.name, unmanagedOn(node, decision));
+      }
+    }
     return decision;
+  }
+
+  /** Omits blocked instances, because a shutdown must wait for them. */
+  private static Set<String> unmanagedOn(Node node, Decision decision) {
+    return decision.cluster().primitives().stream()
+        .filter(each -> !each.isManaged() && !each.isBlocked() && each.seen.activeOn.contains(node))
+        .map(Primitive::historyId)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether a node may shut down gracefully without stopping an instance. */
+  boolean mayLeaveRunning(String node, String instance) {
+    return unmanagedAtShutdown.getOrDefault(node, Set.of()).contains(instance);
   }
 
   /** Returns the reasons for a decision. */
