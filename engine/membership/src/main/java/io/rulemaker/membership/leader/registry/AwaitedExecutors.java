@@ -10,6 +10,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -73,8 +74,23 @@ public final class AwaitedExecutors {
         quorate,
         change.histories(),
         awaited,
-        nodes.stream().filter(node -> !view.isMember(node)).toList(),
+        nodes.stream()
+            .filter(node -> !view.isMember(node))
+            .filter(
+                node ->
+                    change.joined().contains(node) || awaited.contains(node) || !wasMember(node))
+            .toList(),
         nodes.stream().flatMap(node -> guard.holdersOn(node).stream()).toList());
+  }
+
+  /**
+   * Returns whether the status shows a node as a member. A leader can learn of a removal before it
+   * loses that member. If it recorded a lost executor, the next leader would have to fence it.
+   */
+  private boolean wasMember(String node) {
+    return StatusDocument.stateOf(control.cib(), node)
+        .filter(state -> state.has("join") && !ExecutorNodes.isExecutor(state))
+        .isPresent();
   }
 
   private List<String> begin() {

@@ -1,0 +1,46 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.Holder;
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests a removed member that returns and follows a member that has missed the removal. */
+class RemovedMemberTest {
+  @Test
+  void isNeitherAwaitedNorFencedAfterItLearnsOfItsRemoval() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d");
+    cluster.startAll();
+    cluster.settle();
+    Machine outdated = cluster.machine("a");
+    Machine removed = cluster.machine("d");
+    outdated.powerOff();
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.RemoveMember("d")));
+    cluster.run(10_000);
+    cluster.machines.values().forEach(Machine::powerOff);
+    outdated.start();
+    cluster.run(30_000);
+    removed.start();
+    cluster.run(30_000);
+    assertEquals("a", removed.state().leader());
+    cluster.fenced.clear();
+    cluster.fencingWorks(false);
+
+    cluster.setDiskLatency(200);
+    cluster.machine("b").start();
+    cluster.machine("c").start();
+    cluster.run(60_000);
+
+    assertTrue(removed.left.contains("no longer a member"), removed.left);
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(Set.of(), Holder.read(outdated.state().cib(), Holder.REPORTED));
+  }
+}
