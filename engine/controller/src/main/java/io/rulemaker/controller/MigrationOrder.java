@@ -34,6 +34,13 @@ final class MigrationOrder {
     return nowSeconds;
   }
 
+  /** Returns whether a request probes the target of a recorded {@code migrate_to}. */
+  static boolean probesTarget(StatusDocument status, OperationRequest request) {
+    return request.probes()
+        && status.mayHaveMigrated(request.resource())
+        && latest(status, request, entry -> isMigrationTo(request.node(), entry)).isPresent();
+  }
+
   private static boolean isMigrationTo(String target, Element entry) {
     return Task.MIGRATE_TO.toString().equals(entry.get("operation"))
         && target.equalsIgnoreCase(entry.get("migrate_target"));

@@ -90,6 +90,10 @@ final class ResultProcessor {
       // After a refresh, the monitor may have been the only evidence that the resource is active.
       controller.requestDecision(request.resource() + " has no history on " + request.node());
     }
+    if (MigrationOrder.probesTarget(cib.status(), request)) {
+      // Even the expected result can show that the migration has failed (ST-37).
+      controller.requestDecision(DecisionCauses.of(request, result));
+    }
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());

@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
@@ -15,9 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests mutual exclusion when a fault interrupts a live migration. */
 class InterruptedMigrationTest extends MutualExclusionSteps {
+  private static final String NO_PROBES = "property enable-startup-probes=false\n";
+
   private static String migratableOn(String node) {
     return "primitive db Dummy meta allow-migrate=true\nlocation home db 100: " + node + "\n";
   }
@@ -92,25 +97,71 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertRunsOn("c");
   }
 
+  private static Command changeTo(String configuration) {
+    return new Command.ChangeConfiguration(
+        null, parse(configuration).child("configuration"), "t", "test");
+  }
+
+  private Runnable changing(String configuration) {
+    return () -> cluster.after(0, () -> cluster.machine("a").ask(changeTo(configuration)));
+  }
+
+  /** Returns the tasks that a node has run for db. */
+  private List<String> tasksOn(String node) {
+    return cluster.performed.stream()
+        .map(PerformOperation::request)
+        .filter(request -> request.resource().equals("db") && request.node().equals(node))
+        .map(OperationRequest::task)
+        .toList();
+  }
+
   @Test
-  void targetOfInterruptedMigrationIsProbedAfterResourceWasDeleted() {
-    String noProbes = "property enable-startup-probes=false\n";
-    start(migratableOn("a") + noProbes);
-    Element deleted = parse(noProbes).child("configuration");
+  void targetOfInterruptedMigrationIsProbedAfterInstanceWasRemoved() {
+    start(migratableOn("a") + NO_PROBES);
+    String unique = DB + "clone dbs db meta globally-unique=true target-role=Stopped\n";
 
     interruptMigration(
-        migratableOn("c") + noProbes,
-        Task.MIGRATE_TO,
-        () ->
-            cluster.after(
-                0,
-                () ->
-                    cluster
-                        .machine("a")
-                        .ask(new Command.ChangeConfiguration(null, deleted, "t", "test"))));
+        migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changing(unique + NO_PROBES));
 
     assertTrue(cluster.performed.stream().noneMatch(each -> each.request().is(Task.MIGRATE_FROM)));
     assertRunsOn();
     assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void resourceIsRecoveredOnceProbeShowsThatItHasNotArrived() {
+    start(migratableOn("a") + NO_PROBES);
+
+    interruptMigration(migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changing(migratableOn("a")));
+
+    assertEquals(List.of("start", "migrate_to", "stop", "start"), tasksOn("a"));
+    assertRunsOn("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"migrate_to", "migrate_from"})
+  void sourceIsRestartedIfResourceIsClonedDuringMigration(String task) {
+    start(migratableOn("a"));
+    String clone = "primitive db Dummy meta allow-migrate=true\nclone dbs db\n";
+
+    interruptMigration(migratableOn("c"), Task.of(task), changing(clone));
+
+    assertRunsOn("a", "b", "c", "x");
+    assertEquals(List.of("monitor", "start", "migrate_to", "stop", "start"), tasksOn("a"));
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  /** The promotion replaces the history entry of the start that followed the migration. */
+  @Test
+  void completedMigrationDoesNotRestartLaterCloneInstance() {
+    start(migratableOn("c"));
+    configure(migratableOn("a"));
+    cluster.performed.clear();
+
+    configure(PROMOTED_ON_C.replace("ocf:pacemaker:Stateful", "Dummy"));
+    submit(new Event.AttributeChanged("b", "unrelated", "1"));
+
+    assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
+    assertFalse(tasksOn("c").contains("stop"));
   }
 }

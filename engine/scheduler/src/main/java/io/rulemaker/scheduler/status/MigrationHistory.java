@@ -75,6 +75,11 @@ final class MigrationHistory {
     if (route == null) {
       return;
     }
+    if (isInterruptedCloneMigration(history.resource, route, departure)) {
+      history.setRole(Role.STARTED);
+      disallowMigration(history);
+      return;
+    }
     String id = history.resource.id;
     OperationEntry arrival = index.only(id, route.target, route::isArrival);
     boolean sourceChanged = hasStateChangedSince(id, route.source, departure);
@@ -114,6 +119,21 @@ final class MigrationHistory {
     } else if (!sourceChanged) {
       disallowMigration(history);
     }
+  }
+
+  /**
+   * Returns whether an instance of an anonymous clone has left its source, nothing has followed
+   * there, and its arrival is not in progress (ST-37c). Such a migration cannot be resumed, because
+   * the histories of the two nodes may be assigned to different instances.
+   */
+  private boolean isInterruptedCloneMigration(
+      Primitive resource, Route route, OperationEntry departure) {
+    String id = resource.historyId();
+    return !id.equals(resource.id)
+        && index.operations(id, route.source).stream()
+            .filter(e -> !e.recurring() && !e.is(Task.NOTIFY) && e.xml() != departure.xml())
+            .noneMatch(e -> e.pending() || OperationOrder.newer(e, departure))
+        && index.only(id, route.target, e -> route.isArrival(e) && e.pending()) == null;
   }
 
   /** Remembers a target that may not be fenced, unless a probe has determined its state since. */
