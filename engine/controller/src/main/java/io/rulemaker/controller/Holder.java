@@ -79,6 +79,12 @@ public record Holder(String node, Contact contact, String resource, boolean prom
             .equals(InstanceIds.stripInstanceNumber(primitive));
   }
 
+  /** Returns whether a CIB defines a resource that this node may be running. */
+  public boolean isConfiguredIn(Element cib) {
+    return cib.child("configuration").descendants("primitive").stream()
+        .anyMatch(primitive -> mayHold(primitive.get("id", "")));
+  }
+
   /** Returns the problem and its remedy, in one line. */
   public String describe() {
     String confirm = "power it off and run 'rulemaker fence confirm %1$s --force'.";

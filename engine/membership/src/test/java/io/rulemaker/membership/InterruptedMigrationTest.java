@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
@@ -11,6 +12,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,5 +165,46 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
 
     assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
     assertFalse(tasksOn("c").contains("stop"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resourceIsDeletedOnlyAfterItsMigrationIsResolved(boolean fencing) {
+    String options = "property stonith-enabled=" + fencing + "\n";
+    start(migratableOn("a") + options);
+    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
+    configure(migratableOn("c") + options);
+
+    Reply reply = cluster.machine("b").answer(changeTo(options));
+    cluster.machine("a").powerOff();
+    cluster.run(60_000);
+
+    assertEquals(Set.of(), reportedHolders());
+    String reason = assertInstanceOf(Reply.Refused.class, reply).text();
+    assertTrue(reason.contains("live migration to c"), reason);
+    assertRunsOn("c");
+    configure(options);
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resourceIsNotMigratedWhileItsDeletionIsReplicated(boolean fencing) {
+    String options = "property stonith-enabled=" + fencing + "\n";
+    start(migratableOn("a") + options);
+    cluster.setDiskLatency(200);
+
+    cluster.machine("a").ask(changeTo(options));
+    cluster
+        .machine("a")
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged("a", "standby", "true")));
+    for (int i = 0; i < 40; i++) {
+      cluster.run(50);
+      assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+    }
+
+    assertFalse(tasksOn("a").contains("migrate_to"));
+    assertRunsOn();
   }
 }

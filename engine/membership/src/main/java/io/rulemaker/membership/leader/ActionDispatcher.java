@@ -93,8 +93,12 @@ final class ActionDispatcher {
             || term.heartbeats().isMigrationAcknowledgedBy(target.node()));
   }
 
+  /** A migration also waits for a change that deletes its resource, which will withdraw it. */
   private boolean isListed(PerformOperation action) {
-    return !control.fences() || isCommitted(action);
+    return (!control.fences() || isCommitted(action))
+        && ExclusionGuard.arrivalOf(action.request())
+            .map(replication::staysConfigured)
+            .orElse(true);
   }
 
   /** Sends an action to a node, unless it could violate mutual exclusion. */

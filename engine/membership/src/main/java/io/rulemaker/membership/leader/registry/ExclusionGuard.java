@@ -185,6 +185,19 @@ public final class ExclusionGuard {
     return Collections.unmodifiableSet(arrivals);
   }
 
+  /**
+   * Returns the targets of the migrations whose target is in doubt or whose source needs a stop.
+   */
+  public Set<Holder> unfinishedMigrations() {
+    Set<Holder> targets = new TreeSet<>(arrivals);
+    nodes(Contact.ADMITTED).stream()
+        .flatMap(node -> holds(node).stream())
+        .filter(hold -> hold.migrationTarget() != null)
+        .forEach(hold -> targets.add(Holder.connected(hold.migrationTarget(), hold.resource())));
+    targets.removeIf(target -> !nodes.containsKey(target.node()));
+    return targets;
+  }
+
   /** Returns whether another node may have migrated an instance to a node. */
   public boolean isArriving(String node, String resource) {
     return arrivals.contains(Holder.connected(node, resource));

@@ -102,10 +102,19 @@ public final class NodeRegistry {
     term.heartbeats().announceMigrationTargets(targets.stream().map(Holder::node).toList());
   }
 
+  /** Returns the targets of deferred and unfinished live migrations. */
+  public Set<Holder> migrationTargets() {
+    Set<Holder> targets = guard.unfinishedMigrations();
+    targets.addAll(barrier.migrationTargets());
+    return targets;
+  }
+
   /** Returns the holders that the CIB must currently list in {@link Holder#COMMITTED}. */
   public Set<Holder> holdersToCommit() {
     Set<Holder> holders = guard.holdersToCommit();
-    holders.addAll(barrier.migrationTargets());
+    barrier.migrationTargets().stream()
+        .filter(target -> target.isConfiguredIn(committed.cib()))
+        .forEach(holders::add);
     return holders;
   }
 

@@ -29,7 +29,8 @@ record DocumentBuilder(
     Quorum quorum,
     Housekeeping housekeeping,
     LeaderRecords records,
-    NodeDeletionCheck deletions) {
+    NodeDeletionCheck deletions,
+    ResourceDeletionCheck resourceDeletions) {
 
   /**
    * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
@@ -95,7 +96,15 @@ record DocumentBuilder(
             .or(() -> newTimeoutError(change.cib, active))
             .or(() -> newQuorumError(change.cib, active))
             .or(() -> deletions.problem(active, change.cib))
-            .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
+            .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason))
+            .or(() -> migrationConflict(active, change.cib));
+  }
+
+  /** Reports a conflict, because the change is valid and can be retried. */
+  private Optional<Reply> migrationConflict(Element active, Element changed) {
+    return resourceDeletions
+        .problem(active, changed)
+        .map(reason -> ConfigurationChange.rejection(Kind.CONFLICT, reason));
   }
 
   /**

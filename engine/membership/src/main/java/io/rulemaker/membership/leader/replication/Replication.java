@@ -64,7 +64,12 @@ public final class Replication {
     this.housekeeping = new Housekeeping(leader);
     this.builder =
         new DocumentBuilder(
-            leader.member().self(), quorum, housekeeping, records, new NodeDeletionCheck(leader));
+            leader.member().self(),
+            quorum,
+            housekeeping,
+            records,
+            new NodeDeletionCheck(leader),
+            new ResourceDeletionCheck(leader.registry()));
     this.writeQuorum =
         new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
     this.progress = new ReplicationProgress(leader);
@@ -250,6 +255,12 @@ public final class Replication {
   public boolean isCommitted(Holder holder) {
     return Holder.read(committed.cib(), Holder.COMMITTED).contains(holder)
         && (inProgress == null || Holder.read(inProgress.cib, Holder.COMMITTED).contains(holder));
+  }
+
+  /** Returns whether the committed CIB and any change in progress define a holder's resource. */
+  public boolean staysConfigured(Holder holder) {
+    return holder.isConfiguredIn(committed.cib())
+        && (inProgress == null || holder.isConfiguredIn(inProgress.cib));
   }
 
   /** Returns whether no other leader can currently write. */
