@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,13 @@ final class ExecutorSession implements FailureDetector.Peer {
   private static final int MAX_BYTES = 64 << 20;
 
   private static final int CHUNK_BYTES = 16 << 10;
+
+  // A member reads at most 2,000 packets or 32 MB per second from a connection, after a burst of
+  // one second. That exceeds an executor's quota, but bounds the work of discarding a flood.
+  private static final long PACKET_NS = 500_000;
+  private static final long BYTE_NS = 31;
+  private static final long BURST_NS = 1_000_000_000;
+
   private static final long HEARTBEAT = 0;
   private static final long HEARTBEAT_REQUEST = -1;
 
@@ -133,8 +141,13 @@ final class ExecutorSession implements FailureDetector.Peer {
       replace(link, socket);
       DaemonThread.begin(() -> write(link, socket), "session-writer");
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-      while (!ended) {
-        readPacket(link, in);
+      for (long nextNs = System.nanoTime() - BURST_NS; !ended; ) {
+        long costNs = PACKET_NS + BYTE_NS * readPacket(link, in);
+        long nowNs = System.nanoTime();
+        nextNs = nowNs + Math.max(nextNs - nowNs, -BURST_NS) + costNs;
+        if (onMember) {
+          LockSupport.parkNanos(nextNs - nowNs);
+        }
       }
     } catch (ProtocolException e) {
       LOG.warn("Disconnected node '{}': {}", peer, e.getMessage());
@@ -166,7 +179,8 @@ final class ExecutorSession implements FailureDetector.Peer {
     return Arrays.stream(sockets).anyMatch(Objects::nonNull);
   }
 
-  private void readPacket(int link, DataInputStream in) throws IOException {
+  /** Handles the next packet, and returns the length of its frame. */
+  private int readPacket(int link, DataInputStream in) throws IOException {
     acknowledge(in.readLong());
     long number = in.readLong();
     int length = in.readInt();
@@ -195,6 +209,7 @@ final class ExecutorSession implements FailureDetector.Peer {
         }
       }
     }
+    return length;
   }
 
   private synchronized void acknowledge(long number) throws ProtocolException {
