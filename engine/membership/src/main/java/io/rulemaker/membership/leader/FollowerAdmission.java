@@ -71,6 +71,7 @@ public final class FollowerAdmission {
 
   /** The number of the first request to a member, and the time of the last one in ms. */
   private record Fetch(long firstNumber, long sentMs) {}
+
   /** The latest registration of each new executor that waits for the next batch. */
   private final Map<String, RegisterExecutor> collected = new LinkedHashMap<>();
 

@@ -9,11 +9,12 @@ import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.WireFormat;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.GZIPInputStream;
 
 /**
  * A compromised executor. It uses the key and settings of its host, and writes to its connections
@@ -23,6 +24,10 @@ import java.util.zip.GZIPInputStream;
 final class FloodingExecutor {
   private static final String INSTANCE = "flood";
   private static final long TERM_INCREMENT = 1_000;
+
+  // The first byte on the bus. The executor claims the highest priority for all its messages.
+  private static final byte CONTROL = 0;
+  private static final byte BULK_RESPONSE = 4;
 
   private final WireFormat wire = new WireFormat();
   private final CountDownLatch registered = new CountDownLatch(1);
@@ -76,19 +81,20 @@ final class FloodingExecutor {
   }
 
   private void send(Message message) {
-    byte[] body = wire.write(new Envelope(config.node(), offered.incrementAndGet(), message));
+    byte[] json = wire.write(new Envelope(config.node(), offered.incrementAndGet(), message));
+    byte[] body = ByteBuffer.allocate(1 + json.length).put(CONTROL).put(json).array();
     config.members().keySet().forEach(member -> channel.send(member, body));
   }
 
   private void receive(MemberChannel.Arrival arrival) {
     if (arrival instanceof MemberChannel.Arrival.Bytes bytes) {
-      if (bytes.body()[0] == (byte) GZIPInputStream.GZIP_MAGIC) {
-        answered
-            .incrementAndGet(); // Only a status is compressed. Decoding it would slow the flood.
+      if (bytes.body()[0] == BULK_RESPONSE) {
+        answered.incrementAndGet(); // Decoding it would slow the flood.
         return;
       }
       try {
-        wire.read(bytes.body()).map(Envelope::message).ifPresent(this::handle);
+        byte[] json = Arrays.copyOfRange(bytes.body(), 1, bytes.body().length);
+        wire.read(json).map(Envelope::message).ifPresent(this::handle);
       } catch (WireFormat.WireException e) {
         throw new IllegalStateException(e);
       }

@@ -85,9 +85,7 @@ final class LargeCluster implements AutoCloseable {
     new RulemakerStack().lossDetection(SETUP_LOSS_DETECTION).install(lab);
     for (String host : members()) {
       lab.write(host, "/usr/lib/ocf/resource.d/lab/Dummy", "755", AGENT);
-      lab.run(host, "lab-service", "start");
-      WebCluster.await(
-          host + " has started", SETUP_LIMIT_MS, () -> Files.exists(lab.serviceSocket(host)));
+      startService(host);
     }
     String leader = awaitConverged(SETUP_LIMIT_MS).leader();
     report("%d members have joined".formatted(members().size()));
@@ -98,6 +96,19 @@ final class LargeCluster implements AutoCloseable {
     replace(leader, resources, LOSS_DETECTION);
     Lab.pause(SETUP_LOSS_DETECTION.toMillis()); // Leases with the former timeout must expire.
     HostUsage.awaitIdle(lab, IDLE_WAIT_SECONDS);
+  }
+
+  /** Boots a member that was powered off, and waits until it has rejoined. */
+  void restart(String host) throws LabException {
+    lab.powerOn(host);
+    startService(host);
+    awaitConverged(SETUP_LIMIT_MS);
+  }
+
+  private void startService(String host) throws LabException {
+    lab.run(host, "lab-service", "start");
+    WebCluster.await(
+        host + " has started", SETUP_LIMIT_MS, () -> Files.exists(lab.serviceSocket(host)));
   }
 
   static Set<String> resources(String prefix, int count) {
