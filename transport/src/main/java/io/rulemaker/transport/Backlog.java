@@ -26,6 +26,11 @@ final class Backlog {
     return enters;
   }
 
+  /** Like {@link #enter}, for an ordered message that must follow those of all streams. */
+  synchronized boolean enterAfterAll(String stream) {
+    return !ordered.isEmpty() && enter(stream, Traffic.SNAPSHOT);
+  }
+
   synchronized void leave(String stream, Traffic traffic) {
     if (traffic.isOrdered()) {
       ordered.computeIfPresent(stream, (any, count) -> count == 1 ? null : count - 1);

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -137,14 +138,25 @@ final class BusCodec {
     return index >= 0 && index < CLASSES.size() ? CLASSES.get(index) : Traffic.SNAPSHOT;
   }
 
-  /** Decodes a message that may expand to {@code maxBytes}, and logs any failure. */
-  Incoming decode(Arrival.Bytes arrival, int maxBytes) {
+  /** Decodes a member's message, and logs any failure. */
+  Incoming decode(Arrival.Bytes arrival) {
+    return decode(arrival, /* trusted= */ true);
+  }
+
+  /** Like {@link #decode(Arrival.Bytes)}, but with a lower size limit, and without documents. */
+  Incoming decodeFromExecutor(Arrival.Bytes arrival) {
+    return decode(arrival, /* trusted= */ false);
+  }
+
+  private Incoming decode(Arrival.Bytes arrival, boolean trusted) {
+    int maxBytes = trusted ? Compression.MAX_BYTES : ExecutorThrottle.MAX_BYTES;
     String sender = arrival.sender();
     ByteBuffer body = ByteBuffer.wrap(arrival.body());
     try {
       Long id = body.get() == RESPONSE ? body.getLong() : null;
       byte[] json = Compression.decompress(Bytes.rest(body), maxBytes);
-      Message message = wire.read(json).map(Envelope::message).orElse(null);
+      Optional<Envelope> envelope = trusted ? wire.read(json) : wire.readWithoutDocuments(json);
+      Message message = envelope.map(Envelope::message).orElse(null);
       if (id != null && message instanceof Reply reply) {
         message = new ForwardResponse(id, reply);
       }

@@ -115,7 +115,7 @@ public final class CamelClusterLink implements ClusterLink {
   @Override
   public void lead(boolean leads) {
     if (isOpen()) {
-      if (!leads) {
+      if (!leads && channel.fencesLeaders()) {
         flush(); // Actions must be sent as the leader's, so that the bus can reject them.
       }
       channel.lead(leads);

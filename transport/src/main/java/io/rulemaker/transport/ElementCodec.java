@@ -32,6 +32,9 @@ import java.util.Set;
  * Each of those is therefore an array, {@code ["tag", {attributes}, child, ...]}.
  */
 final class ElementCodec {
+  /** The attribute of a reader that must not accept XML. */
+  static final String REJECT_XML = "reject XML";
+
   /** The records whose elements are arrays. Only members send them. */
   private static final Set<Class<?>> STATUS_RECORDS =
       Set.of(
@@ -90,6 +93,9 @@ final class ElementCodec {
 
     @Override
     public Element deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      if (context.getAttribute(REJECT_XML) != null) {
+        throw new JsonMappingException(in, "only members may send XML");
+      }
       byte[] xml = in.getValueAsString("").getBytes(StandardCharsets.UTF_8);
       if (xml.length > 0 && xml[0] == 'B') { // The parser would decompress bzip2 data.
         throw new JsonMappingException(in, "expected uncompressed XML");

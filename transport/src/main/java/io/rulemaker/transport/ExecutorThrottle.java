@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.ForwardRequest;
 import io.rulemaker.membership.MemberMessage.RegisterExecutor;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Traffic;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * instead of rejecting them: each has a cost in milliseconds, and an executor may spend one second
  * per second. Camel's throttler has no weights, and reorders the messages that it delays.
  *
- * <p>Each executor has its own queue and at most one released message, so a flood delays only its
- * sender. Thread-safe.
+ * <p>Each executor has its own queues, with at most one released message each, so a flood delays
+ * only its sender. Queries have a separate queue and quota, so that they do not delay results.
+ * Thread-safe.
  */
 final class ExecutorThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorThrottle.class);
@@ -49,10 +51,16 @@ final class ExecutorThrottle {
   private final Clock clock;
   private final TaskTimer timers;
   private final Consumer<Arrival.Bytes> route;
-  private final Map<String, Account> accounts = new HashMap<>();
+  private final Map<Source, Account> accounts = new HashMap<>();
 
   /** The size of the last reply to a query, which the next query pays for. */
   private volatile int queryReplyBytes = 1 << 20;
+
+  private record Source(String executor, boolean bulk) {
+    static Source of(Arrival.Bytes message) {
+      return new Source(message.sender(), BusCodec.trafficOf(message.body()) == Traffic.BULK);
+    }
+  }
 
   private record Waiting(Arrival.Bytes message, long addedNs) {}
 
@@ -82,7 +90,7 @@ final class ExecutorThrottle {
 
   /** Queues a message, or drops it if its sender's queue is full. */
   synchronized void offer(Arrival.Bytes message) {
-    Account account = accounts.computeIfAbsent(message.sender(), any -> new Account());
+    Account account = accounts.computeIfAbsent(Source.of(message), any -> new Account());
     Waiting waiting = new Waiting(message, meter.add());
     if (account.queue.size() >= MAX_QUEUED_MESSAGES
         || account.queuedBytes + message.body().length > MAX_BYTES) {
@@ -104,7 +112,8 @@ final class ExecutorThrottle {
 
   /** Returns whether a node has messages here, which its later ones must not overtake. */
   synchronized boolean holds(String sender) {
-    return accounts.containsKey(sender) && accounts.get(sender).busy;
+    Account account = accounts.get(new Source(sender, /* bulk= */ false));
+    return account != null && account.busy;
   }
 
   /**
@@ -113,8 +122,8 @@ final class ExecutorThrottle {
    * @param message the decoded message; null if it was unreadable
    * @param bytes its size after decompression
    */
-  synchronized void charge(String sender, Message message, int bytes) {
-    Account account = accounts.get(sender);
+  synchronized void charge(Arrival.Bytes released, Message message, int bytes) {
+    Account account = accounts.get(Source.of(released));
     long costMs = costMs(message) + bytes / BYTES_PER_MS;
     account.paidMs = Math.max(account.paidMs, clock.nowMs() - BURST_MS) + costMs;
     releaseNext(account);
@@ -142,8 +151,8 @@ final class ExecutorThrottle {
   /** Drops the messages of disconnected executors. Their debt remains. */
   synchronized void retain(Set<String> connected) {
     accounts.forEach(
-        (name, account) -> {
-          if (!connected.contains(name)) {
+        (source, account) -> {
+          if (!connected.contains(source.executor())) {
             meter.drop(account.queue.size());
             account.queue.clear();
             account.queuedBytes = 0;

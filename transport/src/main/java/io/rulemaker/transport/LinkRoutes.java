@@ -11,6 +11,7 @@ import io.rulemaker.transport.MemberChannel.Arrival;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
@@ -42,12 +43,16 @@ final class LinkRoutes extends RouteBuilder {
   private static final String QUEUE_OPTIONS = "?size=16384&blockWhenFull=true&pollTimeout=200";
 
   private static final String TRANSMIT = "direct:transmit";
-  private static final String EXECUTORS = "seda:executors" + QUEUE_OPTIONS;
+
+  /** One executor can occupy only two threads, one for each of its queues. */
+  private static final String EXECUTORS =
+      "seda:executors" + QUEUE_OPTIONS + "&concurrentConsumers=3";
+
+  private static final String RELEASED_HEADER = "RulemakerReleased";
   private static final String ADDED_HEADER = "RulemakerAddedNs";
   private static final String TRAFFIC_HEADER = "RulemakerTraffic";
 
-  /** All arrivals form one stream, so that a view follows the last messages of a leaving node. */
-  private static final String ARRIVALS = "arrivals";
+  private static final String SENDER_HEADER = "RulemakerFrom";
 
   private final String node;
   private final MemberEndpoint members;
@@ -74,7 +79,7 @@ final class LinkRoutes extends RouteBuilder {
         new ExecutorThrottle(
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             timers,
-            message -> producer.sendBody(EXECUTORS, message));
+            message -> producer.sendBodyAndHeader(EXECUTORS, message, RELEASED_HEADER, message));
     this.codec = new BusCodec(node, throttle::recordSent);
   }
 
@@ -111,22 +116,22 @@ final class LinkRoutes extends RouteBuilder {
         .choice()
         .when(this::isThrottled)
         .process(exchange -> throttle.offer((Arrival.Bytes) body(exchange)))
-        .when(exchange -> incoming.enter(ARRIVALS, traffic(exchange)))
+        .when(this::entersBulkIn)
         .to(entryOf(bulkIn))
         .otherwise()
         .to(entryOf(control));
     fromQueue(bulkIn)
-        .process(exchange -> decode(exchange, Compression.MAX_BYTES))
+        .process(exchange -> decode(exchange, codec::decode))
         .to(entryOf(control))
-        .process(exchange -> incoming.leave(ARRIVALS, traffic(exchange)));
+        .process(exchange -> incoming.leave(sender(exchange), traffic(exchange)));
     from(EXECUTORS)
         .routeId("executors")
-        .process(exchange -> decode(exchange, ExecutorThrottle.MAX_BYTES))
+        .process(exchange -> decode(exchange, this::decodeThrottled))
         .to(entryOf(control))
         .process(this::charge);
     fromQueue(control)
         .filter(exchange -> !closed)
-        .process(exchange -> decode(exchange, Compression.MAX_BYTES))
+        .process(exchange -> decode(exchange, codec::decode))
         .process(this::deliverToListener);
   }
 
@@ -171,6 +176,10 @@ final class LinkRoutes extends RouteBuilder {
     return (String) exchange.getMessage().getHeader(MemberEndpoint.RECIPIENT_HEADER);
   }
 
+  private static String sender(Exchange exchange) {
+    return (String) exchange.getMessage().getHeader(SENDER_HEADER);
+  }
+
   private static Traffic traffic(Exchange exchange) {
     return (Traffic) exchange.getMessage().getHeader(TRAFFIC_HEADER);
   }
@@ -189,10 +198,19 @@ final class LinkRoutes extends RouteBuilder {
     Traffic traffic = Traffic.ORDERED;
     if (body(exchange) instanceof Arrival.Bytes bytes) {
       traffic = BusCodec.trafficOf(bytes.body());
+      exchange.getMessage().setHeader(SENDER_HEADER, bytes.sender());
     } else if (body(exchange) instanceof Arrival.View seen) {
       throttle.retain(Set.copyOf(seen.view().members()));
     }
     exchange.getMessage().setHeader(TRAFFIC_HEADER, traffic);
+  }
+
+  /** A view has no sender, and must follow the last messages of a node that has left. */
+  private boolean entersBulkIn(Exchange exchange) {
+    String sender = sender(exchange);
+    return sender == null
+        ? incoming.enterAfterAll(null)
+        : incoming.enter(sender, traffic(exchange));
   }
 
   private boolean isThrottled(Exchange exchange) {
@@ -201,15 +219,23 @@ final class LinkRoutes extends RouteBuilder {
         && (listener.isExecutor(bytes.sender()) || throttle.holds(bytes.sender()));
   }
 
-  private void decode(Exchange exchange, int maxBytes) {
+  private void decode(Exchange exchange, Function<Arrival.Bytes, Incoming> decoder) {
     if (body(exchange) instanceof Arrival.Bytes bytes) {
-      exchange.getMessage().setBody(codec.decode(bytes, maxBytes));
+      exchange.getMessage().setBody(decoder.apply(bytes));
     }
+  }
+
+  /** A node counts as an executor until this one has learned that it was added as a member. */
+  private Incoming decodeThrottled(Arrival.Bytes bytes) {
+    return listener.isExecutor(bytes.sender())
+        ? codec.decodeFromExecutor(bytes)
+        : codec.decode(bytes);
   }
 
   private void charge(Exchange exchange) {
     Incoming received = (Incoming) body(exchange);
-    throttle.charge(received.sender(), received.message(), received.bytes());
+    Arrival.Bytes released = (Arrival.Bytes) exchange.getMessage().getHeader(RELEASED_HEADER);
+    throttle.charge(released, received.message(), received.bytes());
   }
 
   private void deliverToListener(Exchange exchange) {

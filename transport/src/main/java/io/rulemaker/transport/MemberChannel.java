@@ -62,6 +62,11 @@ public interface MemberChannel extends AutoCloseable {
   /** Sets whether this member is the leader; see {@link ClusterLink#lead}. */
   default void lead(boolean leads) {}
 
+  /** Returns whether {@link #lead} affects how later messages are sent. */
+  default boolean fencesLeaders() {
+    return false;
+  }
+
   /** Runs an action once this member's leadership is confirmed; see {@link ClusterLink#confirm}. */
   default void confirm(Runnable action) {
     action.run();

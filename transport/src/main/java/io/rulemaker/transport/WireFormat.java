@@ -65,6 +65,8 @@ public final class WireFormat {
    */
   private static final ObjectMapper JSON = mapperBuilder().build();
 
+  private static final ObjectReader MESSAGES = JSON.readerFor(Message.class);
+
   /** Reads JSON from clients. As a tree, a token takes many times the memory of its text. */
   public static final ObjectReader REQUEST_READER =
       new ObjectMapper(
@@ -154,8 +156,17 @@ public final class WireFormat {
    * @throws WireException if the envelope is malformed, or its schema version is too new
    */
   public Optional<Envelope> read(byte[] bytes) throws WireException {
+    return read(bytes, MESSAGES);
+  }
+
+  /** Like {@link #read(byte[])}, but rejects XML, many small pieces of which are slow to parse. */
+  Optional<Envelope> readWithoutDocuments(byte[] bytes) throws WireException {
+    return read(bytes, MESSAGES.withAttribute(ElementCodec.REJECT_XML, true));
+  }
+
+  private static Optional<Envelope> read(byte[] bytes, ObjectReader bodies) throws WireException {
     try (JsonParser in = JSON.createParser(bytes)) {
-      return parse(in, 0);
+      return parse(in, bodies, 0);
     } catch (IOException | RuntimeException e) {
       throw malformed(e, 0);
     }
@@ -177,7 +188,7 @@ public final class WireFormat {
             number,
             null);
       }
-      Optional<Envelope> request = parse(JSON.treeAsTokens(root), number);
+      Optional<Envelope> request = parse(JSON.treeAsTokens(root), MESSAGES, number);
       if (request.isEmpty()) {
         String problem = "unknown command; the node service may be older than the client";
         throw new WireException(problem, number, null);
@@ -197,7 +208,7 @@ public final class WireFormat {
   }
 
   /** Decodes an envelope in one pass. Errors carry {@code knownNumber} until its number is read. */
-  private static Optional<Envelope> parse(JsonParser in, long knownNumber)
+  private static Optional<Envelope> parse(JsonParser in, ObjectReader bodies, long knownNumber)
       throws IOException, WireException {
     long number = knownNumber;
     int schema = 0;
@@ -212,7 +223,7 @@ public final class WireFormat {
           case "schema" -> schema = requireSupported(in.getValueAsInt(), number);
           case "sender" -> sender = in.getValueAsString("");
           case "number" -> number = in.getValueAsLong();
-          case "body" -> message = JSON.readValue(in, Message.class);
+          case "body" -> message = bodies.readValue(in);
           default -> {} // A newer version may have added the field.
         }
         in.skipChildren();

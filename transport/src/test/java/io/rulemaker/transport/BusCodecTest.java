@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.ForwardResponse;
@@ -54,6 +55,22 @@ class BusCodecTest {
     assertNull(decodeUpdate(element));
   }
 
+  @Test
+  void rejectsXmlFromExecutors() {
+    Event event =
+        new Event.MembershipChanged(
+            "a",
+            List.of(),
+            List.of(),
+            List.of(),
+            true,
+            List.of(new Element("node_state").set("uname", "a")));
+    byte[] body = codec.prepare(event).bytes();
+
+    assertNotNull(decode(body));
+    assertNull(codec.decodeFromExecutor(new Arrival.Bytes("x", body)).message());
+  }
+
   private Message decodeUpdate(String root) {
     String text =
         "\1{'schema':1,'body':{'is':'StatusUpdate','root':%s,'nodes':[],'removedNodes':[],'acknowledgements':[]}}";
@@ -61,6 +78,6 @@ class BusCodecTest {
   }
 
   private Message decode(byte[] body) {
-    return codec.decode(new Arrival.Bytes("a", body), Compression.MAX_BYTES).message();
+    return codec.decode(new Arrival.Bytes("a", body)).message();
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,16 @@ class ExecutorThrottleTest {
   }
 
   @Test
+  void queriesDoNotDelayOtherMessages() {
+    Message query = new ForwardRequest(2, new Command.Query());
+    byte[] body = new BusCodec("x", (message, bytes) -> {}).prepare(query).bytes();
+    IntStream.range(0, 60).forEach(i -> throttle.offer(new Arrival.Bytes("x", body)));
+    assertTrue(run(1, query, 100).size() < 60);
+
+    assertEquals(offer(1, 1), run(1, COMMAND, 100));
+  }
+
+  @Test
   void limitsQueuedBytes() {
     offer(20, 1 << 20);
 
@@ -92,8 +104,8 @@ class ExecutorThrottleTest {
     for (long endMs = nowMs + ms; nowMs < endMs; nowMs++) {
       Optional.ofNullable(timers.remove(nowMs)).ifPresent(Runnable::run);
       while (!released.isEmpty()) {
-        all.add(released.remove());
-        throttle.charge("x", decoded, bytes);
+        all.add(released.element());
+        throttle.charge(released.remove(), decoded, bytes);
       }
     }
     return all;

@@ -61,6 +61,11 @@ class LinkRoutesTest implements ClusterLink.Listener {
     }
 
     @Override
+    public boolean fencesLeaders() {
+      return true;
+    }
+
+    @Override
     public void lead(boolean leads) {
       events.add("leads " + leads);
     }

@@ -511,6 +511,7 @@ public sealed interface MemberMessage extends Message {
       Require.name(instance, "instance");
       reports = Require.copyOrEmpty(reports, "reports");
       busyResources = Require.copyOrEmpty(busyResources, "busyResources");
+      busyResources.forEach(id -> Require.name(id, "resource"));
       holds = Require.copyOrEmpty(holds, "holds");
     }
   }

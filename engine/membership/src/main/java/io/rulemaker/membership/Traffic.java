@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.CheckPolicies;
 import io.rulemaker.membership.MemberMessage.FencedInstance;
@@ -11,6 +12,7 @@ import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.MemberMessage.Hello;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
+import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.Recovering;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
@@ -18,6 +20,7 @@ import io.rulemaker.membership.MemberMessage.VotePending;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -31,11 +34,11 @@ public enum Traffic {
   ORDERED,
   /** A large part of the replicated state. Only {@link #CONTROL} overtakes it. */
   SNAPSHOT,
-  /** A large request or response. Any small message may overtake it. */
+  /** A large request or response, or a query. Any small message may overtake it. */
   BULK;
 
-  /** The number of resource histories above which a status update is large. */
-  private static final int MAX_SMALL_HISTORIES = 100;
+  /** The number of histories, attributes, reports or holds above which a message is large. */
+  private static final int MAX_SMALL_ENTRIES = 100;
 
   private static final Set<Class<?>> CONTROL_TYPES =
       Set.of(
@@ -55,16 +58,25 @@ public enum Traffic {
   public static Traffic of(Message message) {
     if (CONTROL_TYPES.contains(message.getClass())) {
       return CONTROL;
-    } else if (SNAPSHOT_TYPES.contains(message.getClass()) || isLargeUpdate(message)) {
+    } else if (SNAPSHOT_TYPES.contains(message.getClass()) || isLargeState(message)) {
       return SNAPSHOT;
     }
     return carriesDocument(message) ? BULK : ORDERED;
   }
 
-  private static boolean isLargeUpdate(Message message) {
+  private static boolean isLargeState(Message message) {
+    if (message instanceof FetchResponse state) {
+      return state.cib() != null
+          || state.status() != null
+          || state.reports().size() + state.holds().size() > MAX_SMALL_ENTRIES;
+    }
     return message instanceof StatusUpdate update
-        && update.nodes().stream().mapToInt(node -> node.histories().size()).sum()
-            > MAX_SMALL_HISTORIES;
+        && update.nodes().stream().mapToInt(Traffic::entries).sum() > MAX_SMALL_ENTRIES;
+  }
+
+  private static int entries(NodeChange node) {
+    List<Element> sets = node.attributes() == null ? List.of() : node.attributes().children();
+    return node.histories().size() + sets.stream().mapToInt(set -> set.children().size()).sum();
   }
 
   private static boolean carriesDocument(Message message) {
@@ -76,7 +88,7 @@ public enum Traffic {
       return !(response.reply() instanceof Reply.Done || response.reply() instanceof Reply.Refused);
     }
     return message instanceof Command.ChangeConfiguration
-        || message instanceof FetchResponse
+        || message instanceof Command.Query
         || message instanceof CheckPolicies;
   }
 

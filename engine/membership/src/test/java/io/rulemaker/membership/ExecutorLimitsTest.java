@@ -3,16 +3,26 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage.RegisterExecutor;
+import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a compromised executor cannot force elections or store unlimited attributes. */
+/** Tests that a compromised executor cannot force elections or enlarge the status without limit. */
 class ExecutorLimitsTest {
   private final ScriptedCluster cluster = ExecutorNodeTest.cluster(false);
   private final Machine leader = cluster.machine("a");
@@ -64,6 +74,68 @@ class ExecutorLimitsTest {
     set("first", null);
     set("third", large);
     assertTrue(ScriptedCluster.text(leader.state().cib()).contains("third"));
+  }
+
+  @Test
+  void rejectsInvalidResourceNameBeforeItReachesTheLeader() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> new RegisterExecutor(64, "x#9", false, 0, List.of(), List.of(""), List.of()));
+  }
+
+  @Test
+  void appliesAttributeLimitWithinRegistration() {
+    register(1_000, i -> new Event.AttributeChanged("x", "a" + i, "v".repeat(1_000)));
+
+    assertEquals(237, count("nvpair"));
+  }
+
+  @Test
+  void ignoresOversizedRegistration() {
+    register(2_001, i -> new Event.AttributeChanged("x", "a" + i, "v"));
+
+    assertEquals(0, count("nvpair"));
+    assertTrue(leader.state().notes().toString().contains("too many reports"));
+  }
+
+  @Test
+  void limitsHistoriesOfInventedResources() {
+    cluster.machine("x").stall(true); // It does not stop the orphans, so their histories remain.
+    register(400, ExecutorLimitsTest::inventedStart);
+    cluster.run(100);
+    int before = count("lrm_resource");
+
+    leader.step(
+        new MemberInput.MessageReceived("x", new Report("x#9", 401, inventedStart(401), null)));
+    cluster.run(100);
+
+    assertTrue(before >= 400);
+    assertEquals(before, count("lrm_resource"));
+
+    assertTrue(leader.state().notes().toString().contains("implausibly large"));
+  }
+
+  private static Event inventedStart(int number) {
+    AgentId agent = AgentId.parse("ocf:heartbeat:Dummy");
+    OperationRequest start =
+        new OperationRequest(
+            "r".repeat(900) + number, agent, "start", 0, "x", Map.of(), Map.of(), 1, 0);
+    return new Event.OperationFinished(
+        new TransitionKey(number, 1, 0, "c"), "x", start, OperationResult.done(0));
+  }
+
+  private void register(int reports, IntFunction<Event> event) {
+    List<Report> open =
+        IntStream.rangeClosed(1, reports)
+            .mapToObj(i -> new Report("x#9", i, event.apply(i), null))
+            .toList();
+    Message request =
+        new RegisterExecutor(leader.state().term(), "x#9", false, 0, open, List.of(), List.of());
+    leader.step(new MemberInput.MessageReceived("x", request));
+  }
+
+  private int count(String tag) {
+    return StatusDocument.stateOf(leader.state().cib(), "x").orElseThrow().descendants(tag).size();
   }
 
   private Reply set(String name, String value) {

@@ -12,6 +12,7 @@ import io.rulemaker.membership.MemberMessage.FullStatus;
 import io.rulemaker.membership.MemberMessage.Hello;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.MemberMessage.Resync;
+import io.rulemaker.membership.MemberMessage.StatusScope;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,22 @@ class SnapshotTransferTest implements Watcher {
 
     assertEquals(2, sent(FetchRequest.class).filter(FetchRequest::configuration).count());
     assertCandidateLeadsWithChange();
+  }
+
+  @Test
+  void admitsVoterWhoseStatusArrivesAfterElection() {
+    cluster.detectionMs = ScriptedCluster.LEASE_MS / 2;
+    List.of("b", "c", "d").forEach(node -> cluster.cut("a", node));
+    cluster
+        .machine("a")
+        .step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", "rack", "5")));
+    cluster.run(5);
+    cluster.decodingMs = 5 * ScriptedCluster.LEASE_MS / 2;
+    cluster.machine("a").powerOff();
+    cluster.run(60_000);
+
+    assertEquals(1, sent(FetchRequest.class).filter(it -> it.status() == StatusScope.ALL).count());
+    assertEquals(List.of("a"), cluster.fenced.stream().map(it -> it.request().target()).toList());
   }
 
   @Test

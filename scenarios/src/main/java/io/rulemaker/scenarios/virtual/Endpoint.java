@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Traffic;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork.Receiver;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -38,8 +39,8 @@ public final class Endpoint {
   /** When the last message in the bulk queue will have been decoded, in ms. */
   private long bulkIdleMs;
 
-  /** The number of ordered messages and views in the bulk queue. */
-  private int orderedBacklog;
+  /** The sender of each ordered message in the bulk queue; null for a view. */
+  private final List<Endpoint> backlog = new ArrayList<>();
 
   Endpoint(
       SimulatedNetwork network,
@@ -130,19 +131,23 @@ public final class Endpoint {
   }
 
   /** Passes an arrival to the service. Large messages take time, so that others overtake them. */
-  void deliver(Traffic traffic, Runnable delivery) {
+  void deliver(Endpoint sender, Traffic traffic, Runnable delivery) {
     long decodingMs = traffic.isLarge() ? random.decodingMs(receiver.lossDetection()) : 0;
-    if (decodingMs == 0 && !(traffic.isOrdered() && orderedBacklog > 0)) {
+    boolean behind = sender == null ? !backlog.isEmpty() : backlog.contains(sender);
+    if (decodingMs == 0 && !(traffic.isOrdered() && behind)) {
       delivery.run();
       return;
     }
-    int ordered = traffic.isOrdered() ? 1 : 0;
-    orderedBacklog += ordered;
+    if (traffic.isOrdered()) {
+      backlog.add(sender);
+    }
     bulkIdleMs = Math.max(bulkIdleMs, time.nowMs()) + decodingMs;
     time.after(
         bulkIdleMs - time.nowMs(),
         () -> {
-          orderedBacklog -= ordered;
+          if (traffic.isOrdered()) {
+            backlog.remove(sender);
+          }
           if (attached) {
             delivery.run();
           }
@@ -299,7 +304,7 @@ public final class Endpoint {
     if (attached) {
       boolean disconnected = brokersDisconnected || topology.isCutOff(machine);
       ClusterView next = new ClusterView(++views, members(), topology.usesBrokers(), disconnected);
-      deliver(Traffic.ORDERED, () -> receiver.viewed(next));
+      deliver(/* sender= */ null, Traffic.ORDERED, () -> receiver.viewed(next));
     }
   }
 }

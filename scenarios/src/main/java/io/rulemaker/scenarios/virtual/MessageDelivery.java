@@ -120,6 +120,7 @@ public final class MessageDelivery {
           boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
           if (to.isAttached() && reachable && !lost && !lostTypes.contains(message.getClass())) {
             to.deliver(
+                from,
                 Traffic.of(message),
                 () -> {
                   to.receiver().received(from.machine(), message);

@@ -301,6 +301,11 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   @Override
+  public boolean fencesLeaders() {
+    return true;
+  }
+
+  @Override
   public void confirm(Runnable action) {
     MessageSender open = clients.sender();
     if (open != null) {

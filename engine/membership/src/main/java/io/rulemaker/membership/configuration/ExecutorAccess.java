@@ -1,9 +1,6 @@
 package io.rulemaker.membership.configuration;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Event.AttributeChanged;
-import io.rulemaker.controller.port.Message;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -32,12 +29,6 @@ public final class ExecutorAccess {
   private static final List<String> HIDDEN =
       List.of("options", "run-command", "exit-reason", "op-secure-digest");
 
-  /** The limit for an executor's transient attributes. Each change sends all of them to members. */
-  private static final int MAX_ATTRIBUTES_KIB = 256;
-
-  /** The space that an attribute takes in a message apart from its name and value. */
-  private static final int ATTRIBUTE_OVERHEAD = 100;
-
   private ExecutorAccess() {}
 
   /** Returns the rejection of a command, unless the command affects only the executor itself. */
@@ -49,57 +40,6 @@ public final class ExecutorAccess {
         "executor '%s' may only set its own transient attributes, clean up its own resources and"
             + " leave; run the command on a member";
     return Optional.of(new Reply.Refused(Reply.Kind.DENIED, reason.formatted(executor)));
-  }
-
-  /**
-   * Returns the rejection of a command or an event that would exceed an executor's quota for
-   * attributes. Deleting an attribute, or changing it without growth, is always possible.
-   *
-   * @param pending the dampened changes of that executor
-   */
-  public static Optional<Reply> quotaDenial(
-      Message request, Element cib, List<AttributeChanged> pending) {
-    AttributeChanged change = attributeChangeIn(request);
-    if (change == null || change.value() == null) {
-      return Optional.empty();
-    }
-    List<Element> pairs =
-        StatusDocument.stateOf(cib, change.node())
-            .map(state -> state.child("transient_attributes"))
-            .map(all -> all.descendants("nvpair"))
-            .orElse(List.of());
-    long size = sizeOf(change.name(), change.value());
-    long total = size + pending.stream().mapToLong(each -> sizeOf(each.name(), each.value())).sum();
-    for (Element pair : pairs) {
-      long existing = sizeOf(pair.get("name", ""), pair.get("value"));
-      if (!change.name().equals(pair.get("name"))) {
-        total += existing;
-      } else if (existing >= size) {
-        return Optional.empty();
-      }
-    }
-    String reason =
-        "the transient attributes of executor '%s' would exceed %d KiB; delete some of them";
-    return total <= MAX_ATTRIBUTES_KIB << 10
-        ? Optional.empty()
-        : Optional.of(
-            new Reply.Refused(
-                Reply.Kind.DENIED, reason.formatted(change.node(), MAX_ATTRIBUTES_KIB)));
-  }
-
-  private static long sizeOf(String name, String value) {
-    return ATTRIBUTE_OVERHEAD + name.length() + (value == null ? 0 : value.length());
-  }
-
-  private static AttributeChanged attributeChangeIn(Message request) {
-    if (request instanceof Command.OnBehalfOf delegated) {
-      return attributeChangeIn(delegated.command());
-    } else if (request instanceof Command.SubmitEvent submitted) {
-      return attributeChangeIn(submitted.event());
-    } else if (request instanceof Command.Dampen dampened) {
-      return dampened.change();
-    }
-    return request instanceof AttributeChanged change ? change : null;
   }
 
   private static String affectedNode(Command command) {

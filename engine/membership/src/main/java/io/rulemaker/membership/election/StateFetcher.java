@@ -18,6 +18,9 @@ import java.util.function.Predicate;
  * Fetches the state of a candidate's voters. Each voter reports its own resources. A configuration
  * or status that the candidate lacks is requested from only one of the voters that have it, and
  * from another if it has not arrived by the next round.
+ *
+ * <p>At most one copy is in flight from each voter. A repeated request asks for no document, and
+ * its response cannot overtake the earlier one, so it shows whether that one was lost.
  */
 final class StateFetcher {
   private final Outbox out;
@@ -27,6 +30,9 @@ final class StateFetcher {
 
   /** The requests of this round that have no response yet, by voter. */
   private final Map<String, Pending> pending = new HashMap<>();
+
+  /** The number of the first unanswered request of an earlier round, by voter. */
+  private final Map<String, Long> overdue = new HashMap<>();
 
   private record Pending(VoteResponse vote, FetchRequest request) {}
 
@@ -50,6 +56,7 @@ final class StateFetcher {
 
   /** Stops relying on the requests of the last round, and asks the voters that have responded. */
   void beginRound() {
+    pending.forEach((voter, open) -> overdue.putIfAbsent(voter, open.request().number()));
     pending.clear();
     fetchMissing();
   }
@@ -61,6 +68,7 @@ final class StateFetcher {
   }
 
   void handleResponse(String voter, FetchResponse response) {
+    overdue.computeIfPresent(voter, (name, number) -> number > response.number() ? number : null);
     pending.computeIfPresent(
         voter, (name, open) -> open.request().number() > response.number() ? open : null);
     received.merge(voter, response, (one, other) -> isSuperseded(one, other) ? other : one);
@@ -79,6 +87,7 @@ final class StateFetcher {
   void removeIf(Predicate<String> condition) {
     received.keySet().removeIf(condition);
     pending.keySet().removeIf(condition);
+    overdue.keySet().removeIf(condition);
     fetchMissing();
   }
 
@@ -96,8 +105,10 @@ final class StateFetcher {
     // The response replaces the previous one, so it must repeat its documents.
     cib |= known != null && known.cib() != null;
     status |= known != null && known.status() != null;
-    StatusScope scope = status ? StatusScope.ALL : StatusScope.NONE;
-    FetchRequest request = new FetchRequest(vote.term(), out.nextRequestId(), cib, scope);
+    boolean probes = overdue.containsKey(voter);
+    StatusScope scope = status && !probes ? StatusScope.ALL : StatusScope.NONE;
+    FetchRequest request =
+        new FetchRequest(vote.term(), out.nextRequestId(), cib && !probes, scope);
     pending.put(voter, new Pending(vote, request));
     out.send(voter, request);
   }

@@ -19,6 +19,7 @@ import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.KnownMembers;
@@ -507,7 +508,12 @@ public final class ExecutorNode implements Participant {
     String executor = "executor '" + settings.node() + "' ";
     boolean isolated = nowMs - lastHeartbeatMs >= isolationTimeoutMs();
     if (leader != null && registered) {
-      requests.forward(request, command, leader);
+      // The leader would deny the same commands, but it does not even read one that has XML.
+      ExecutorAccess.denial(settings.node(), command)
+          .filter(denial -> hasXml(command))
+          .ifPresentOrElse(
+              denial -> requests.reply(request, denial),
+              () -> requests.forward(request, command, leader));
     } else if (isolated && command.requestsShutdownOf(settings.node())) {
       String what = executor + "has no leader; stopping its resources and shutting down";
       requests.reply(request, new Reply.Done(what));
@@ -521,6 +527,12 @@ public final class ExecutorNode implements Participant {
       Reply.Kind kind = isolated ? Reply.Kind.ISOLATED : Reply.Kind.NO_LEADER;
       requests.reply(request, new Reply.Refused(kind, reason));
     }
+  }
+
+  private static boolean hasXml(Command command) {
+    return command instanceof Command.OnBehalfOf delegated
+        ? hasXml(delegated.command())
+        : command instanceof Command.ChangeConfiguration;
   }
 
   private void leaveAlone() {

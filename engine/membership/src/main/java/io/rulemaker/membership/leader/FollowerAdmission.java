@@ -66,11 +66,11 @@ public final class FollowerAdmission {
   /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
   private final boolean assumesNodesDown;
 
-  /** The members whose state was requested, and that have not been admitted since. */
-  private final Map<String, Fetch> fetches = new HashMap<>();
+  /** The number of the unanswered request for each member's status. */
+  private final Map<String, Long> statusRequests = new HashMap<>();
 
-  /** The number of the first request to a member, and the time of the last one in ms. */
-  private record Fetch(long firstNumber, long sentMs) {}
+  /** For each member, a number above those of all requests before its last admission. */
+  private final Map<String, Long> admissions = new HashMap<>();
 
   /** The latest registration of each new executor that waits for the next batch. */
   private final Map<String, RegisterExecutor> collected = new LinkedHashMap<>();
@@ -104,21 +104,24 @@ public final class FollowerAdmission {
     this.publisher = leader.publisher();
     this.acknowledgements = acknowledgements;
     this.assumesNodesDown = !leader.start().assumedDown().isEmpty();
+    term.followers().others().forEach(node -> admissions.put(node, out.nextRequestId()));
   }
 
   /** Requests the state of a member whose vote arrives after the election has ended. */
   public void handleVote(String node, VoteResponse vote) {
-    Fetch open = fetches.get(node);
     if (isAdmissible(node, vote)) {
-      if (open == null || self.nowMs() - open.sentMs() >= self.leaseMs()) {
-        long number = out.nextRequestId();
-        fetches.put(node, new Fetch(open == null ? number : open.firstNumber(), self.nowMs()));
-        StatusScope scope = JoinEvaluation.requiredStatus(vote);
-        out.send(node, new FetchRequest(term.number(), number, /* configuration= */ false, scope));
-      }
+      fetch(node, vote);
     } else if (vote.statusTerm() == term.number() && vote.statusNumber() < replica.number()) {
       sendStatus(node); // A follower had lost contact with this leader.
     }
+  }
+
+  /** Requests a voter's state, but its status only if that is not in flight already. */
+  private void fetch(String node, VoteResponse vote) {
+    long number = out.nextRequestId();
+    boolean inFlight = statusRequests.putIfAbsent(node, number) != null;
+    StatusScope scope = inFlight ? StatusScope.NONE : JoinEvaluation.requiredStatus(vote);
+    out.send(node, new FetchRequest(term.number(), number, /* configuration= */ false, scope));
   }
 
   /**
@@ -138,17 +141,19 @@ public final class FollowerAdmission {
    * follows all actions on the bus, so the state includes every action that will ever run there.
    */
   public void admit(String node, FetchResponse state) {
-    Fetch open = fetches.get(node);
     VoteResponse vote = state.vote();
-    if (open == null || state.number() < open.firstNumber() || !isAdmissible(node, vote)) {
+    if (state.number() < admissions.getOrDefault(node, 0L) || !isAdmissible(node, vote)) {
       return;
     }
-    fetches.remove(node);
+    statusRequests.computeIfPresent(
+        node, (name, number) -> number > state.number() ? number : null);
     JoinEvaluation joining =
         new JoinEvaluation(
             disk, quorum, replica, term, committed.version(), assumesNodesDown, node, state);
     if (joining.lacksStatus()) {
-      term.heartbeats().invite(node, vote.instance());
+      if (!statusRequests.containsKey(node)) {
+        fetch(node, vote);
+      }
       return;
     }
     if (joining.needsNewTerm(fencings.targets())
@@ -160,6 +165,8 @@ public final class FollowerAdmission {
       fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
     term.followers().add(node, vote, Followers.LONG_AGO_MS);
+    admissions.put(node, out.nextRequestId());
+    statusRequests.remove(node);
     term.snapshots().forget(node);
     registry.admit(node, state);
     quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
@@ -224,7 +231,6 @@ public final class FollowerAdmission {
       schedule(node, instance, () -> completeAdmission(node, request));
     } else if (term.followers().isIntroduced(node)) {
       acknowledgements.send(node, false);
-      request.reports().forEach(report -> reports.handle(node, report));
     }
   }
 

@@ -39,7 +39,7 @@ public final class FollowerMessageHandler {
   private final Readmission readmission;
   private final CommandHandler commands;
 
-  /** The executors whose higher term was reported as implausible. */
+  /** The executors that were reported for an implausible message. */
   private final Set<String> distrusted = new HashSet<>();
 
   FollowerMessageHandler(
@@ -71,7 +71,9 @@ public final class FollowerMessageHandler {
 
   /** Handles a message, unless it is for another term or its sender is unknown. */
   public void handle(String sender, Message message) {
-    if (message instanceof MemberMessage.HeartbeatResponse response) {
+    if (!view.isMember(sender) && ExecutorQuota.isOversized(message)) {
+      distrust(sender, "is ignored because it lists too many reports or resources");
+    } else if (message instanceof MemberMessage.HeartbeatResponse response) {
       if (response.term() == term.number()) {
         handleHeartbeatResponse(sender, response);
       }
@@ -106,10 +108,19 @@ public final class FollowerMessageHandler {
     }
     if (executorTerms.tryBelieve(executor)) {
       partition.requestNewTerm();
-    } else if (distrusted.add(executor)) {
-      String text =
-          "Executor '%s' rejects the leader because it claims to have accepted the higher term %d. If that host is not compromised, restart the service on the leader";
-      control.note(text.formatted(executor, accepted), () -> view.executors().contains(executor));
+    } else {
+      distrust(
+          executor,
+          "rejects the leader because it claims to have accepted the higher term "
+              + accepted
+              + ". If that host is not compromised, restart the service on the leader");
+    }
+  }
+
+  private void distrust(String executor, String problem) {
+    if (distrusted.add(executor)) {
+      control.note(
+          "Executor '" + executor + "' " + problem, () -> view.executors().contains(executor));
       loop.publish();
     }
   }
@@ -126,7 +137,7 @@ public final class FollowerMessageHandler {
     return ExecutorAccess.denial(executor, command)
         .or(
             () ->
-                ExecutorAccess.quotaDenial(
+                ExecutorQuota.attributeDenial(
                     command, control.cib(), commands.dampening().pendingOf(executor)));
   }
 

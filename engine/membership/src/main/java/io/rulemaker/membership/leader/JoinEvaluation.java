@@ -76,7 +76,7 @@ record JoinEvaluation(
     return known ? StatusScope.NONE : StatusScope.OWN_HISTORIES;
   }
 
-  /** Returns whether the status is missing, because the request was meant for another instance. */
+  /** Returns whether the status is missing, because the request did not ask for it. */
   boolean lacksStatus() {
     return state.status() == null && requiredStatus(state.vote()) != StatusScope.NONE;
   }

@@ -7,7 +7,6 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
-import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.AlertSource;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -41,6 +40,7 @@ public final class ReportHandler {
   private final StatusPublisher publisher;
   private final LeaderController control;
   private final ExclusionGuard guard;
+  private final ExecutorQuota quota;
   private final ControlLoop loop;
   private final Acknowledgements acknowledgements;
   private final FencingHandler fencingResults;
@@ -58,6 +58,7 @@ public final class ReportHandler {
     this.term = leader.term();
     this.publisher = leader.publisher();
     this.control = leader.control();
+    this.quota = new ExecutorQuota(control);
     this.guard = leader.registry().guard();
     this.loop = loop;
     this.acknowledgements = acknowledgements;
@@ -74,7 +75,7 @@ public final class ReportHandler {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
-        if (accept(node, report)
+        if (accept(node, report, events)
             && (!(report.event() instanceof FencingFinished fencing)
                 || fencingResults.recordInheritedFencing(fencing, report.targetInstance()))) {
           events.add(report.event());
@@ -128,7 +129,7 @@ public final class ReportHandler {
     for (Received received : batch) {
       String node = received.node();
       Report report = received.report();
-      if (!isNext(node, report) || !accept(node, report)) {
+      if (!isNext(node, report) || !accept(node, report, events)) {
         continue;
       }
       if (report.event() instanceof FencingFinished fencing) {
@@ -139,6 +140,8 @@ public final class ReportHandler {
     }
     if (!events.isEmpty()) {
       loop.run(events);
+    } else if (!view.isMember(batch.get(0).node())) {
+      loop.publish(); // The quota may have added a note.
     }
   }
 
@@ -159,12 +162,11 @@ public final class ReportHandler {
    * Acknowledges a report. Returns false if it comes from an executor and concerns another node or
    * exceeds its quota.
    */
-  private boolean accept(String node, Report report) {
+  private boolean accept(String node, Report report, List<Event> batch) {
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
     if (!view.isMember(node)) {
       acknowledgements.recordReport(node);
-      if (!report.isAbout(node)
-          || ExecutorAccess.quotaDenial(report.event(), control.cib(), List.of()).isPresent()) {
+      if (!report.isAbout(node) || !quota.permits(node, report.event(), batch)) {
         return false;
       }
       alerts.operation(report.event());

@@ -1,0 +1,167 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Hold;
+import io.rulemaker.membership.MemberMessage.LeaveRequest;
+import io.rulemaker.membership.MemberMessage.RegisterExecutor;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.leader.control.LeaderController;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Limits what an executor can add to the status and the configuration, which all members copy. */
+final class ExecutorQuota {
+  /** The limit for each list in one message, which the leader processes in one step. */
+  static final int MAX_ENTRIES = 2_000;
+
+  /** The limit for the names of the resources that an executor holds, in characters. */
+  private static final int MAX_HOLDS_SIZE = 128 << 10;
+
+  // The size of an executor's state, in characters, above which only awaited results are accepted.
+  private static final int STATE_SIZE = 1 << 20;
+  private static final int STATE_SIZE_PER_RESOURCE = 8 << 10;
+
+  /** The limit for an executor's transient attributes. Each change sends all of them to members. */
+  private static final int MAX_ATTRIBUTES_KIB = 256;
+
+  /** The space that an attribute takes in a message apart from its name and value. */
+  private static final int ATTRIBUTE_OVERHEAD = 100;
+
+  private final LeaderController control;
+  private final Set<String> reported = new HashSet<>();
+
+  /** The last measurement, because the state does not change within a batch of reports. */
+  private Measurement last;
+
+  private record Measurement(Element state, int revision, boolean full) {}
+
+  ExecutorQuota(LeaderController control) {
+    this.control = control;
+  }
+
+  /** Returns whether a message of an executor has too many entries to be processed. */
+  static boolean isOversized(Message message) {
+    if (message instanceof RegisterExecutor request) {
+      return Math.max(request.reports().size(), request.busyResources().size()) > MAX_ENTRIES
+          || isOversized(request.holds());
+    }
+    return message instanceof LeaveRequest request && isOversized(request.holds());
+  }
+
+  private static boolean isOversized(List<Hold> holds) {
+    return holds.size() > MAX_ENTRIES
+        || holds.stream().mapToInt(hold -> hold.resource().length()).sum() > MAX_HOLDS_SIZE;
+  }
+
+  /**
+   * Returns whether the status has room for an event that an executor reports about itself.
+   *
+   * @param accepted the earlier events of the same batch, which the status does not contain yet
+   */
+  boolean permits(String executor, Event event, List<Event> accepted) {
+    if (event instanceof Event.OperationFinished done) {
+      long term = control.controller().identity().term();
+      var action = new Effect.PerformOperation(done.key(), term, executor, done.request());
+      return control.controller().isAwaitingResult(action) || !isFull(executor);
+    }
+    List<AttributeChanged> pending =
+        accepted.stream().map(ExecutorQuota::attributeChangeIn).filter(Objects::nonNull).toList();
+    return attributeDenial(event, control.cib(), pending).isEmpty();
+  }
+
+  private boolean isFull(String executor) {
+    Element state = StatusDocument.stateOf(control.cib(), executor).orElse(null);
+    if (state != null
+        && (last == null || last.state() != state || last.revision() != state.revision())) {
+      long excess = sizeOf(state) - STATE_SIZE;
+      boolean full =
+          excess > 0
+              && excess / STATE_SIZE_PER_RESOURCE
+                  >= control.cib().child("configuration").descendants("primitive").size();
+      last = new Measurement(state, state.revision(), full);
+      if (full && reported.add(executor)) {
+        control.note(
+            "Ignoring unrequested results from executor '%s', whose history is implausibly large. Check that host for a compromise"
+                .formatted(executor),
+            () -> true);
+      }
+    }
+    return state != null && last.full();
+  }
+
+  private static long sizeOf(Element element) {
+    long size = 0;
+    for (int i = 0; i < element.attributeCount(); i++) {
+      size += element.attributeName(i).length() + element.attributeValue(i).length();
+    }
+    for (Element child : element.children()) {
+      size += sizeOf(child);
+    }
+    return size;
+  }
+
+  /**
+   * Returns the rejection of a command or an event that would exceed an executor's quota for
+   * attributes. Deleting an attribute, or changing it without growth, is always possible.
+   *
+   * @param pending the accepted changes of that executor that are not in the CIB yet
+   */
+  static Optional<Reply> attributeDenial(
+      Message request, Element cib, List<AttributeChanged> pending) {
+    AttributeChanged change = attributeChangeIn(request);
+    if (change == null || change.value() == null) {
+      return Optional.empty();
+    }
+    List<Element> pairs =
+        StatusDocument.stateOf(cib, change.node())
+            .map(state -> state.child("transient_attributes"))
+            .map(all -> all.descendants("nvpair"))
+            .orElse(List.of());
+    long size = sizeOf(change);
+    long total = size + pending.stream().mapToLong(ExecutorQuota::sizeOf).sum();
+    for (Element pair : pairs) {
+
+      if (!change.name().equals(pair.get("name"))) {
+        total += sizeOf(pair.get("id", ""), pair.get("value"));
+      } else if (pair.get("value", "").length() >= change.value().length()) {
+        return Optional.empty();
+      }
+    }
+    String reason =
+        "the transient attributes of executor '%s' would exceed %d KiB; delete some of them";
+    return total <= MAX_ATTRIBUTES_KIB << 10
+        ? Optional.empty()
+        : Optional.of(
+            new Reply.Refused(
+                Reply.Kind.DENIED, reason.formatted(change.node(), MAX_ATTRIBUTES_KIB)));
+  }
+
+  /** The ID of an attribute consists of its set and its name. */
+  private static long sizeOf(AttributeChanged change) {
+    return sizeOf(Objects.toString(change.set(), "") + change.name(), change.value());
+  }
+
+  private static long sizeOf(String name, String value) {
+    return ATTRIBUTE_OVERHEAD + name.length() + (value == null ? 0 : value.length());
+  }
+
+  private static AttributeChanged attributeChangeIn(Message request) {
+    if (request instanceof Command.OnBehalfOf delegated) {
+      return attributeChangeIn(delegated.command());
+    } else if (request instanceof Command.SubmitEvent submitted) {
+      return attributeChangeIn(submitted.event());
+    } else if (request instanceof Command.Dampen dampened) {
+      return dampened.change();
+    }
+    return request instanceof AttributeChanged change ? change : null;
+  }
+}
