@@ -32,6 +32,9 @@ final class KafkaViewTracker {
   /** The link to the brokers, as last reported; null unless this node is isolated. */
   private PeerLink link;
 
+  /** Whether no heartbeat was read since the last view. Building one takes long with many nodes. */
+  private boolean upToDate;
+
   KafkaViewTracker(Supplier<KafkaSettings> settings, String instance, Consumer<Arrival> listener) {
     this.settings = settings;
     this.instance = instance;
@@ -67,6 +70,7 @@ final class KafkaViewTracker {
   }
 
   private void track(PresenceTracker tracker, Presence presence, ConsumerRecord<?, ?> record) {
+    upToDate = false;
     tracker
         .recordPresence(presence, record.offset(), record.timestamp())
         .filter(miss -> !miss.node().equals(settings.get().node()))
@@ -77,12 +81,14 @@ final class KafkaViewTracker {
     if (presence.executor()) {
       track(executors, presence, record);
     } else {
+      upToDate = false;
       executors.tick(record.timestamp());
     }
   }
 
   /** Reports that this node cannot use the brokers, with a reason for the operator. */
   void reportIsolated(String reason) {
+    upToDate = false;
     reportView(List.of(settings.get().node()), true);
     if (link == null || !reason.equals(link.obstacle())) {
       long sinceMs = link == null ? System.currentTimeMillis() : link.sinceMs();
@@ -96,7 +102,10 @@ final class KafkaViewTracker {
       link = null;
       listener.accept(new Arrival.Links(List.of()));
     }
-    reportView(present(), false);
+    if (!upToDate) {
+      upToDate = true;
+      reportView(present(), false);
+    }
   }
 
   /**

@@ -39,7 +39,17 @@ final class RecordCipher {
   private final AtomicLong lastNumber = new AtomicLong();
 
   /** The AES keys, by secret and sender instance. */
-  private final LRUMap<List<Object>, SecretKeySpec> keys = new LRUMap<>(16, MAX_CACHED_KEYS);
+  private final LRUMap<List<Object>, KeyedCipher> keys = new LRUMap<>(16, MAX_CACHED_KEYS);
+
+  /** Creating a cipher and expanding its key take longer than encrypting a heartbeat. */
+  private record KeyedCipher(SecretKeySpec key, Cipher cipher) {
+    synchronized byte[] apply(int mode, byte[] nonce, byte[] associated, byte[] input)
+        throws GeneralSecurityException {
+      cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
+      cipher.updateAAD(associated);
+      return cipher.doFinal(input);
+    }
+  }
 
   /**
    * The unencrypted, authenticated part of a record.
@@ -121,16 +131,16 @@ final class RecordCipher {
   private byte[] apply(int mode, SecretKeySpec secret, Label label, byte[] input)
       throws GeneralSecurityException {
     List<Object> name = List.of(secret, label.fromInstance());
-    SecretKeySpec key = keys.get(name);
+    KeyedCipher key = keys.get(name);
     if (key == null) {
       byte[] purpose = Bytes.utf8("aes\n" + label.fromInstance());
-      key = new SecretKeySpec(Hmac.sha256(secret.getEncoded(), purpose), "AES");
+      key =
+          new KeyedCipher(
+              new SecretKeySpec(Hmac.sha256(secret.getEncoded(), purpose), "AES"),
+              Cipher.getInstance("AES/GCM/NoPadding"));
     }
     byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(label.number()).array();
-    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-    cipher.updateAAD(Bytes.utf8(label.text(cluster)));
-    byte[] output = cipher.doFinal(input);
+    byte[] output = key.apply(mode, nonce, Bytes.utf8(label.text(cluster)), input);
     keys.putIfAbsent(name, key); // Only now, so that forged records cannot fill the cache.
     return output;
   }

@@ -81,8 +81,10 @@ public final class AlertSource {
     }
     List<String> before = present;
     present = now;
-    before.stream().filter(node -> !now.contains(node)).forEach(node -> node(node, false));
-    now.stream().filter(node -> !before.contains(node)).forEach(node -> node(node, true));
+    Set<String> common = new HashSet<>(before);
+    common.retainAll(new HashSet<>(now));
+    before.stream().filter(node -> !common.contains(node)).forEach(node -> node(node, false));
+    now.stream().filter(node -> !common.contains(node)).forEach(node -> node(node, true));
   }
 
   private void node(String node, boolean member) {

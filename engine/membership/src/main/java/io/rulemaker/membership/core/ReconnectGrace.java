@@ -25,7 +25,7 @@ public final class ReconnectGrace {
   private final Map<String, Long> voteDeadlinesMs = new TreeMap<>();
 
   private final Set<String> seen = new HashSet<>();
-  private List<String> present = List.of();
+  private Set<String> present = Set.of();
   private boolean brokered;
   private boolean isolated;
 
@@ -38,7 +38,7 @@ public final class ReconnectGrace {
 
   /** Records the present nodes. The end of an outage restarts every grace period. */
   public void update(ClusterView view) {
-    present = view.members();
+    present = new HashSet<>(view.members());
     brokered = view.brokered();
     seen.addAll(present);
     if (isolated && !view.cutOff()) {
@@ -85,7 +85,7 @@ public final class ReconnectGrace {
     if (!brokered) {
       return List.of();
     }
-    deadlinesMs.keySet().retainAll(missing);
+    deadlinesMs.keySet().retainAll(new HashSet<>(missing));
     List<String> candidates = missing.stream().filter(this::isPresent).toList();
     long deadlineMs = self.nowMs() + graceMs();
     candidates.forEach(node -> deadlinesMs.putIfAbsent(node, deadlineMs));
