@@ -105,27 +105,7 @@ public sealed interface Reply extends Message {
       nearMisses = Require.copyOrEmpty(nearMisses, "nearMisses");
     }
 
-    /** Creates a state without near misses. */
-    public State(
-        String node,
-        String leader,
-        long term,
-        boolean quorate,
-        List<String> members,
-        boolean settled,
-        Element cib,
-        List<String> notes,
-        List<Fencing> fencings,
-        List<PeerLink> links,
-        List<PolicySource> policies,
-        Findings findings,
-        Voting voting) {
-      this(
-          node, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
-          findings, voting, List.of());
-    }
-
-    /** Creates a state without links, policies, findings or voting details. */
+    /** Creates a state without links, policies, findings, voting details or near misses. */
     public State(
         String node,
         String leader,
@@ -149,7 +129,8 @@ public sealed interface Reply extends Message {
           List.of(),
           List.of(),
           Findings.NONE,
-          Voting.NONE);
+          Voting.NONE,
+          List.of());
     }
 
     /** Returns a copy in which the reporting member is the given node. */

@@ -159,6 +159,7 @@ final class ClientHandler {
         List.of(),
         List.of(),
         replica.findings(),
-        voting);
+        voting,
+        List.of());
   }
 }
