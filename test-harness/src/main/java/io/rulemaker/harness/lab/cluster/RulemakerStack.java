@@ -33,6 +33,9 @@ import java.util.stream.IntStream;
 
 /** Runs Rulemaker on the hosts of a lab and queries each host's service over its local socket. */
 public final class RulemakerStack implements ClusterStack {
+  /** The watchdog timeout of two members with a witness. */
+  public static final int WITNESS_WATCHDOG_SECONDS = 2;
+
   private static final String SETTINGS = "/etc/rulemaker/node.yaml";
   private static final int PORT = 7800;
   private static final long RESPONSE_TIMEOUT_MS = 15_000;
@@ -184,7 +187,7 @@ public final class RulemakerStack implements ClusterStack {
             host.name(), "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(keys.list()));
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
         if (witnessEnabled) {
-          lab.script(host.name(), "echo 2 > /dev/watchdog.timeout"); // as in the tutorial
+          lab.script(host.name(), "echo " + WITNESS_WATCHDOG_SECONDS + " > /dev/watchdog.timeout");
         }
       }
       if (witnessEnabled) {
@@ -220,7 +223,10 @@ public final class RulemakerStack implements ClusterStack {
       text.append("loss-detection: " + timeout.toMillis() + "ms\n");
     }
     if (watchdogs) {
-      text.append("watchdog: /dev/watchdog\nwatchdog-timeout: " + (witnessEnabled ? 2 : 5) + "s\n");
+      text.append(
+          "watchdog: /dev/watchdog\nwatchdog-timeout: "
+              + (witnessEnabled ? WITNESS_WATCHDOG_SECONDS : 5)
+              + "s\n");
     }
     return text.toString();
   }

@@ -6,6 +6,7 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.cluster.AddressMonitor;
 import io.rulemaker.harness.lab.cluster.AddressMonitor.OwnershipPeriod;
+import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import java.util.EnumMap;
 import java.util.List;
@@ -40,10 +41,18 @@ record ToleranceBenchmark(FailoverCase cluster, Contender contender) implements 
       WebCluster.await("a host has the address", 60_000, () -> !addresses.holders().isEmpty());
       Session session = new Session(settings, service, addresses);
       for (Metric metric : Metric.TOLERANCES) {
-        values.put(metric, search.longestMs(ms -> session.isTolerated(metric, ms)));
+        values.put(
+            metric, search.longestMs(maxStartMs(metric), ms -> session.isTolerated(metric, ms)));
       }
     }
     return List.of(new Run(values));
+  }
+
+  /** A pause that outlasts the watchdog resets the host, whatever the loss detection time is. */
+  private long maxStartMs(Metric metric) {
+    return metric == Metric.PAUSE_MS && cluster.fencing == FailoverCase.Fencing.WATCHDOG
+        ? RulemakerStack.WITNESS_WATCHDOG_SECONDS * 1_000L
+        : Long.MAX_VALUE;
   }
 
   /** The running lab and its monitor. */

@@ -23,9 +23,14 @@ record ToleranceSearch(long expectedMs) {
     return expectedMs >= 1_000 ? 100 : 50;
   }
 
-  /** Returns the longest tolerated duration in ms; 0 if even one step is not tolerated. */
-  long longestMs(Trial trial) throws LabException {
-    long ms = new LossDetection(expectedMs).toleratedMs() / stepMs() * stepMs();
+  /**
+   * Returns the longest tolerated duration in ms; 0 if even one step is not tolerated.
+   *
+   * @param maxStartMs the upper limit of the first trial's duration
+   */
+  long longestMs(long maxStartMs, Trial trial) throws LabException {
+    long ms =
+        Math.min(maxStartMs, new LossDetection(expectedMs).toleratedMs()) / stepMs() * stepMs();
     if (!trial.isTolerated(ms)) {
       do {
         ms -= stepMs();

@@ -13,11 +13,13 @@ class ToleranceSearchTest {
   @CsvSource({"7000, 6800, 6500", "7000, 1900, 1500", "1000, 750, 700", "300, 20, 0"})
   void roundsToleranceDownToItsResolution(long expectedMs, long actualMs, long resultMs)
       throws LabException {
-    assertEquals(resultMs, new ToleranceSearch(expectedMs).longestMs(ms -> ms <= actualMs));
+    assertEquals(
+        resultMs, new ToleranceSearch(expectedMs).longestMs(Long.MAX_VALUE, ms -> ms <= actualMs));
   }
 
   @Test
   void failsIfDisturbancesNeverHaveAnEffect() {
-    assertThrows(LabException.class, () -> new ToleranceSearch(1_000).longestMs(ms -> true));
+    assertThrows(
+        LabException.class, () -> new ToleranceSearch(1_000).longestMs(Long.MAX_VALUE, ms -> true));
   }
 }
