@@ -58,9 +58,10 @@ class ArchitectureTest {
           "OutputFile",
           "KeyFiles", // It opens only an empty lock file directly.
 
-          // These classes write to devices, pipes, or files in /run that must not survive a reboot.
+          // These classes write to devices, pipes, sysctls, or files in /run, which do not persist.
           "AgentTools",
           "Console",
+          "NeighborCache",
           "RunningAgents",
           "SbdGuard",
           "ServiceLog",

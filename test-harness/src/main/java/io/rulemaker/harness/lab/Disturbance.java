@@ -36,6 +36,26 @@ public record Disturbance(Lab lab) {
     drop(addresses(List.of(host)), durationMs);
   }
 
+  /** Takes the switch ports of hosts down, so that their interfaces lose the carrier. */
+  public void loseCarrier(List<String> hosts, long durationMs) throws LabException {
+    StringBuilder ports = new StringBuilder();
+    for (String host : hosts) {
+      for (int link = 0; link < lab.plan().links(); link++) {
+        ports.append(' ').append(lab.plan().port(lab.plan().host(host), link));
+      }
+    }
+    // One process runs all commands, so that its start does not prolong the outage.
+    runIn(
+        "switch",
+        "sh",
+        "-c",
+        "{ sleep 0.1; printf 'link set %s down\\n' $1; sleep $2; printf 'link set %s up\\n' $1; }"
+            + " | ip -batch -",
+        "sh",
+        ports.toString(),
+        String.valueOf(durationMs / 1000.0));
+  }
+
   /** Drops all packets from and to any host, on all links. */
   public void failSwitch(long durationMs) throws LabException {
     drop(addresses(lab.plan().hostNames()), durationMs);

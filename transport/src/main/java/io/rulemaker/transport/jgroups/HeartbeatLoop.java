@@ -77,6 +77,7 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
           channel.bind(own.get(link)).configureBlocking(false);
           channel.register(selector, SelectionKey.OP_READ, link);
           channels[link] = channel;
+          NeighborCache.keepOnCarrierLoss(own.get(link).getAddress());
         } catch (IOException e) {
           channel.close();
           if (!failureLogged[link]) {

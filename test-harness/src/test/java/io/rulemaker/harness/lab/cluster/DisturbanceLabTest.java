@@ -10,11 +10,14 @@ import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LocalCommandRunner;
 import io.rulemaker.scheduler.config.LossDetection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the longest disturbances that the default loss detection time tolerates neither stop,
@@ -28,6 +31,7 @@ class DisturbanceLabTest {
   /** Shorter than the timeout of the watchdogs, which reset a host that is paused for longer. */
   private static final long WATCHDOG_PAUSE_MS = 1_500;
 
+  private LossDetection timeout = LossDetection.DEFAULT;
   private LiveCluster cluster;
   private Lab lab;
   private Disturbance disturbance;
@@ -139,6 +143,24 @@ class DisturbanceLabTest {
     assertEquals(1, log.lines().filter(line -> line.contains("but not over UDP")).count(), log);
   }
 
+  /** Linux repeats ARP requests once per second, which is longer than the shortest margin. */
+  @ParameterizedTest
+  @ValueSource(longs = {1_000, 3_000, 7_000})
+  @Tag("long")
+  void carrierLossCausesNoFailover(long lossDetectionMs) throws LabException {
+    timeout = new LossDetection(lossDetectionMs);
+    List<LabHost> hosts = new ArrayList<>(LabPlan.numbered(3));
+    hosts.addAll(LabPlan.executors(1, hosts));
+    start(new RulemakerStack().lossDetection(Duration.ofMillis(lossDetectionMs)), hosts, 1);
+
+    for (List<String> affected :
+        List.of(List.of(follower), List.of(leader), List.of("x1"), lab.plan().hostNames())) {
+      assertHarmless(
+          "a carrier loss on " + affected,
+          () -> disturbance.loseCarrier(affected, timeout.toleratedMs()));
+    }
+  }
+
   private void start(RulemakerStack stack, List<LabHost> hosts, int links) throws LabException {
     cluster =
         LiveCluster.start(
@@ -183,8 +205,7 @@ class DisturbanceLabTest {
 
   /** Observes the cluster until every timeout that the disturbance has started would expire. */
   private void assertHarmless(String what, Action disturb) throws LabException {
-    long endNs =
-        System.nanoTime() + (LossDetection.DEFAULT.responseTimeoutMs() + 2_000) * 1_000_000;
+    long endNs = System.nanoTime() + (timeout.responseTimeoutMs() + 2_000) * 1_000_000;
     disturb.run();
     Lab.pause(Math.max(0, (endNs - System.nanoTime()) / 1_000_000));
     List<String> effects = effects();
