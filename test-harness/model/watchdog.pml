@@ -4,6 +4,7 @@
  *
  * By default the member is the target of a fencing, and must be reset before the wait ends.
  * With -DSURVIVOR it is healthy, and must not be reset during the slowest election.
+ * With -DPAUSED too, its leader has lost power, and it pauses once before a prompt election ends.
  */
 
 /* Durations, in ticks of 50 ms, as in LossDetection. */
@@ -18,7 +19,8 @@
 #define CLOSE_MARGIN 8
 #define RESTART (DEVICE < 80 -> DEVICE - 20 : 60)
 #define PAUSE (LOSS < DEVICE -> LOSS : DEVICE)
-#define MIN_GRACE MAX(RESTART, PAUSE)
+#define DETECTION (GATE(DETECTION_GRACE) -> LOSS - LEASE + 2 * INTERVAL : 0)
+#define MIN_GRACE MAX(MAX(RESTART, PAUSE), DETECTION)
 
 /* From the end of the standing: the rest of the response timeout, and four leases of voting. */
 #define ELECTION (LOSS + 5 * LEASE)
@@ -41,6 +43,9 @@
 #define LATE_WRITE_CHECK 1
 #define STALL_CHECK 2
 #define LASTING_DEADLINE 3
+#define CLOCK_FIRST 4
+#define DETECTION_GRACE 5
+#define CLOSE_AFTER_LAST_FEED 6
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -55,7 +60,13 @@ short stall;                    /* what the feeder has noticed */
 
 #define RUNS (now < reset_at)
 #ifdef SURVIVOR
-#define COUNTED_ON (now <= standing_until || now >= LOST + ELECTION)
+#ifdef PAUSED
+/* The standing outlasts the leader by 4/3 leases. A missed heartbeat and a vote take 0.45 s. */
+short elected_at = LOST + LOSS - 4 * LEASE / 3 + 9;
+#else
+short elected_at = LOST + ELECTION;
+#endif
+#define COUNTED_ON (now <= standing_until || now >= elected_at)
 #else
 #define COUNTED_ON (now <= standing_until)
 #endif
@@ -102,7 +113,15 @@ mtype = { NEVER, BEFORE_WRITE, AFTER_WRITE };
 
 /* WatchdogFeeder.tick, which stalls at most once. */
 inline tick(stalls) {
-  deadline = (COUNTED_ON -> now + GRACE : deadline);
+  if
+  :: COUNTED_ON ->
+       if
+       :: stalls == BEFORE_WRITE && !GATE(CLOCK_FIRST) -> may_stall()
+       :: else
+       fi;
+       deadline = now + GRACE
+  :: else
+  fi;
   if
   :: now <= deadline ->
        if
@@ -119,6 +138,8 @@ inline tick(stalls) {
        :: else
        fi
   :: now > deadline && now >= deadline + DEVICE - CLOSE_MARGIN - stall -> close()
+  :: now > deadline && now >= reset_at + INTERVAL - CLOSE_MARGIN && GATE(CLOSE_AFTER_LAST_FEED) ->
+       close()
   :: else
   fi
 }
@@ -128,12 +149,22 @@ inline tick(stalls) {
 /* A healthy service ticks at every interval, in any phase. */
 active proctype Service() {
   short due;
+  bool paused;
   if
   :: sleep(1)
   :: skip
   fi;
   do
-  :: now <= LOST + ELECTION + INTERVAL -> tick(NEVER); sleep(INTERVAL)
+  :: now <= elected_at + INTERVAL -> tick(NEVER); sleep(INTERVAL)
+#ifdef PAUSED
+  :: !paused && now < elected_at ->
+       /* The failure detector does not count the pause. */
+       paused = true;
+       do
+       :: due < PAUSE - INTERVAL - 1 -> due++; elected_at++; pass_tick()
+       :: due = 0; break
+       od
+#endif
   :: else -> break
   od
 }
@@ -151,7 +182,7 @@ active proctype Service() {
      :: RUNS -> pass_tick()
      :: RUNS -> close(); deadline = (GATE(LASTING_DEADLINE) -> deadline : now + GRACE)
      od
-  :: /* It stalls once, and then processes a heartbeat that was queued all that time. */
+  :: /* It is idle, and one stall delays the action that it has accepted. */
      may_stall();
      standing_until = LOST + now;
      stall = (now > 2 * INTERVAL && GATE(STALL_CHECK) -> now - INTERVAL : 0);

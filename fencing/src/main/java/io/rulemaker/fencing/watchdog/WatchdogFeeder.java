@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Decides when a node arms, feeds and disarms its watchdog (L-32).
@@ -56,6 +57,10 @@ public final class WatchdogFeeder {
   private long appliedMs;
 
   private long lastTickMs;
+  private long lastFeedMs;
+
+  /** Whether the deadline results from the node's standing, which no stall can prolong. */
+  private boolean deadlineFromStanding;
 
   /** The longest stall of this service that may have postponed the deadline, in ms. */
   private long stallMs;
@@ -94,6 +99,7 @@ public final class WatchdogFeeder {
     this.appliedMs = state == null ? DISABLED : state.timeoutMs();
     this.migrationTarget = state != null && state.migrationTarget();
     this.lastTickMs = clock.getAsLong();
+    this.lastFeedMs = lastTickMs;
     this.lastStallEndMs = lastTickMs;
     this.stallMs = state == null ? 0 : state.timeoutMs(); // The previous process may have stalled.
   }
@@ -140,19 +146,22 @@ public final class WatchdogFeeder {
    * LossDetection#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes a
    * reset.
    *
+   * @param current evaluates the state. It is called after the clock is read, so that a stall
+   *     between the two cannot postpone the deadline.
    * @param queuedMs how long this call has waited for that thread. The grace period counts from
    *     before the wait, because the inputs that arrived since have not been processed.
    */
-  public synchronized void tick(SelfFencing selfFencing, long queuedMs) {
+  public synchronized void tick(Supplier<SelfFencing> current, long queuedMs) {
     if (stopped) {
       return;
     }
+    long nowMs = clock.getAsLong();
+    SelfFencing selfFencing = current.get();
     required = selfFencing.mode() == Mode.REQUIRED;
     // A restarted service knows of no migration until it has rejoined.
     migrationTarget =
         selfFencing.migrationTarget()
             || (migrationTarget && selfFencing.standing() != Standing.COUNTED_ON);
-    long nowMs = clock.getAsLong();
     boolean safe =
         selfFencing.standing() == Standing.COUNTED_ON
             || (selfFencing.standing() == Standing.ALONE && isIdle());
@@ -178,9 +187,9 @@ public final class WatchdogFeeder {
   }
 
   /**
-   * Remembers a stall, because a heartbeat or an action that was queued during it extends the
-   * deadline later than the other members assume. The stall is forgotten once the deadline is
-   * extended by newer input.
+   * Remembers a stall, because it can delay the action that ends an idle period, or the first
+   * deadline. The deadline is then later than the other members assume. The stall is forgotten once
+   * the deadline is extended by newer input.
    */
   private void trackStalls(LossDetection timeout, boolean safe, long nowMs) {
     long lateMs = nowMs - lastTickMs - WATCHDOG_FEED_INTERVAL_MS;
@@ -242,9 +251,15 @@ public final class WatchdogFeeder {
     state =
         new WatchdogState(
             state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs), migrationTarget);
+    if (state.feedUntilMs() == NO_DEADLINE) {
+      deadlineFromStanding = false;
+    } else if (safe) {
+      deadlineFromStanding = selfFencing.standing() == Standing.COUNTED_ON;
+    }
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
+      lastFeedMs = nowMs;
       if (clock.getAsLong() - WATCHDOG_FEED_INTERVAL_MS > state.feedUntilMs()) {
         release(); // The write was late, so a later close would postpone the reset too far.
       }
@@ -260,8 +275,11 @@ public final class WatchdogFeeder {
     }
   }
 
+  /** A stall that spans the deadline suppresses the last feeds, so the countdown ends earlier. */
   private long closeAtMs() {
-    return state.feedUntilMs() + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS - stallMs;
+    long deadlineMs = state.feedUntilMs() - (deadlineFromStanding ? 0 : stallMs);
+    long countdownStartMs = Math.min(deadlineMs, lastFeedMs + WATCHDOG_FEED_INTERVAL_MS);
+    return countdownStartMs + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS;
   }
 
   private long deadline(SelfFencing selfFencing, boolean safe, long checkedMs) {

@@ -104,20 +104,55 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void closesDeviceEarlierIfStallMayHaveDelayedLastHeartbeat() throws IOException {
+  void closesDeviceEarlierIfStallMayHaveDelayedFirstAction() throws IOException {
     WatchdogFeeder feeder = joined();
     nowMs = 30_100;
-    tick(feeder, Standing.COUNTED_ON);
+    idle = true;
+    tick(feeder, Standing.ALONE);
+    idle = false;
 
     assertEquals(100 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
   }
 
   @Test
-  void forgetsStallAfterNewerHeartbeats() throws IOException {
+  void closesDeviceEarlierIfStallHasDelayedFirstDeadline() throws IOException {
     WatchdogFeeder feeder = joined();
+    tick(feeder, Mode.OFF);
+    nowMs = 30_100;
+
+    assertEquals(100 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void stallAfterEvaluationOfStandingDoesNotChangeResetTime() throws IOException {
+    WatchdogFeeder feeder = joined();
+    feeder.tick(
+        () -> {
+          nowMs = 2_000;
+          return new SelfFencing(
+              Mode.REQUIRED, Standing.COUNTED_ON, 0, false, new LossDetection(1_000));
+        },
+        0);
+
+    assertEquals(3_000 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void closesDeviceBeforeItExpiresIfStallSpansDeadline() throws IOException {
+    WatchdogFeeder feeder = joined();
+    nowMs = 10_000;
+
+    assertEquals(100 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void forgetsStallIfNodeStaysIdle() throws IOException {
+    WatchdogFeeder feeder = joined();
+    idle = true;
     for (nowMs = 30_000; nowMs < 33_000; nowMs += 100) {
-      tick(feeder, Standing.COUNTED_ON);
+      tick(feeder, Standing.ALONE);
     }
+    idle = false;
 
     assertEquals(32_900 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
   }
@@ -201,8 +236,9 @@ class WatchdogFeederTest {
     feeder.join();
 
     feeder.tick(
-        new SelfFencing(
-            Mode.OFF, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        () ->
+            new SelfFencing(
+                Mode.OFF, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
         0);
 
     assertTrue(feeder.problem().orElseThrow().contains("does not exist"));
@@ -248,14 +284,18 @@ class WatchdogFeederTest {
 
   private String tick(WatchdogFeeder feeder, Mode mode) throws IOException {
     feeder.tick(
-        new SelfFencing(mode, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        () ->
+            new SelfFencing(
+                mode, Standing.COUNTED_ON, Long.MAX_VALUE, false, new LossDetection(1_000)),
         queuedMs);
     return written();
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
     feeder.tick(
-        new SelfFencing(Mode.REQUIRED, standing, Long.MAX_VALUE, false, new LossDetection(1_000)),
+        () ->
+            new SelfFencing(
+                Mode.REQUIRED, standing, Long.MAX_VALUE, false, new LossDetection(1_000)),
         queuedMs);
     return written();
   }

@@ -87,7 +87,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void tickWatchdog() {
-    feeder.tick(member.selfFencing(machine.nowMs()), 0);
+    feeder.tick(() -> member.selfFencing(machine.nowMs()), 0);
     if (feeder.confirmedTimeoutMs() != watchdogMs) {
       watchdogMs = feeder.confirmedTimeoutMs();
       step(new MemberInput.WatchdogArmed(watchdogMs));

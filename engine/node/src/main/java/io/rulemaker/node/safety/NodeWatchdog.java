@@ -215,7 +215,7 @@ public final class NodeWatchdog {
   }
 
   private void tick(long queuedMs) {
-    feeder.tick(loop.selfFencing(), queuedMs);
+    feeder.tick(loop::selfFencing, queuedMs);
     long confirmedTimeoutMs = feeder.confirmedTimeoutMs();
     if (confirmedTimeoutMs != reportedMs) {
       reportedMs = confirmedTimeoutMs;

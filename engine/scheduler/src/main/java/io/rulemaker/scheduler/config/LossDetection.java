@@ -130,8 +130,11 @@ public record LossDetection(long ms) {
     // A restart or the end of a pause helps only if the device does not expire first.
     long restartMs = Math.min(RESTART_MS, deviceMs - 1_000);
     long pauseMs = Math.min(ms, deviceMs);
+    // A survivor must still be feeding when it replaces a dead leader, or a pause would reset it.
+    long detectionMs = ms - leaseMs() + 2 * WATCHDOG_FEED_INTERVAL_MS;
     return Math.max(
-        Math.max(restartMs, pauseMs), electionMs - (2 * deviceMs - WATCHDOG_CLOSE_MARGIN_MS));
+        Math.max(restartMs, Math.max(pauseMs, detectionMs)),
+        electionMs - (2 * deviceMs - WATCHDOG_CLOSE_MARGIN_MS));
   }
 
   /**
