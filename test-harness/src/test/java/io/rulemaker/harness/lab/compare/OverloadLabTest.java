@@ -72,13 +72,15 @@ class OverloadLabTest {
 
   /** Starts the flood, which ends when the lab is removed. */
   private static void startFlood(Lab lab) throws LabException, IOException {
-    List<String> command =
+    // A real executor has its own cores, so the busy members must not starve this one.
+    List<String> command = new ArrayList<>(List.of("nice", "-n", "-10"));
+    command.addAll(
         ChildJvm.command(
             "-Xmx1g",
             "-cp",
             ChildJvm.testClassPath(),
             FloodingExecutor.class.getName(),
-            RAISES_TERM);
+            RAISES_TERM));
 
     new ProcessBuilder(lab.inside(EXECUTOR, command))
         .redirectErrorStream(true)
