@@ -207,4 +207,19 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertFalse(tasksOn("a").contains("migrate_to"));
     assertRunsOn();
   }
+
+  @Test
+  void confirmingLostTargetPermitsDeletion() {
+    start(migratableOn("a"));
+    cluster.fencingWorks(false);
+    interruptMigration(migratableOn("c"), Task.MIGRATE_TO, cluster.machine("c")::powerOff);
+    Reply reply = cluster.machine("b").answer(changeTo(""));
+    assertTrue(assertInstanceOf(Reply.Refused.class, reply).text().contains("fence confirm c"));
+
+    cluster.machine("b").answer(new Command.ConfirmDown("c"));
+    configure("");
+
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
 }

@@ -20,7 +20,7 @@ record ResourceDeletionCheck(NodeRegistry registry) {
 
   private static String reason(Holder target) {
     return ("'%1$s' cannot be deleted or renamed until its live migration to %2$s has ended; try"
-            + " again later. If this persists, run 'rulemaker resource refresh', or if %2$s is"
+            + " again later. If %2$s is"
             + " lost, power it off and run 'rulemaker fence confirm %2$s --force'")
         .formatted(target.resource(), target.node());
   }
