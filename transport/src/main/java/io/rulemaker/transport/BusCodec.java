@@ -6,10 +6,10 @@ import io.rulemaker.membership.MemberMessage.ForwardResponse;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Traffic;
 import io.rulemaker.transport.MemberChannel.Arrival;
-import io.rulemaker.transport.identity.Bytes;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,7 +73,7 @@ final class BusCodec {
         bytes =
             traffic == Traffic.BULK && message instanceof ForwardResponse response
                 ? encodeResponse(response)
-                : Bytes.concat(new byte[] {(byte) CLASSES.indexOf(traffic)}, encode(message));
+                : withClass(traffic, encode(message));
       }
       return bytes;
     }
@@ -91,6 +91,13 @@ final class BusCodec {
   BusCodec(String node, ObjIntConsumer<Message> observer) {
     this.node = node;
     this.observer = observer;
+  }
+
+  private static byte[] withClass(Traffic traffic, byte[] content) {
+    return ByteBuffer.allocate(1 + content.length)
+        .put((byte) CLASSES.indexOf(traffic))
+        .put(content)
+        .array();
   }
 
   private byte[] encodeResponse(ForwardResponse response) {
@@ -154,7 +161,8 @@ final class BusCodec {
     ByteBuffer body = ByteBuffer.wrap(arrival.body());
     try {
       Long id = body.get() == RESPONSE ? body.getLong() : null;
-      byte[] json = Compression.decompress(Bytes.rest(body), maxBytes);
+      byte[] content = Arrays.copyOfRange(body.array(), body.position(), body.limit());
+      byte[] json = Compression.decompress(content, maxBytes);
       Optional<Envelope> envelope = trusted ? wire.read(json) : wire.readWithoutDocuments(json);
       Message message = envelope.map(Envelope::message).orElse(null);
       if (id != null && message instanceof Reply reply) {

@@ -209,7 +209,7 @@ public final class WireFormat {
 
   /** Decodes an envelope in one pass. Errors carry {@code knownNumber} until its number is read. */
   private static Optional<Envelope> parse(JsonParser in, ObjectReader bodies, long knownNumber)
-      throws IOException, WireException {
+      throws WireException {
     long number = knownNumber;
     int schema = 0;
     String sender = "";
@@ -233,6 +233,8 @@ public final class WireFormat {
         throw new WireException("the message has no type", number, e);
       }
       return Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      throw malformed(e, number);
     }
     requireSupported(schema, number);
     if (message == null) {
