@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,6 +61,9 @@ class SafetyChecker implements Watcher {
 
   /** For each node, the resources that were unmanaged in a decision about its shutdown. */
   private final Map<String, Set<String>> unmanagedAtShutdown = new HashMap<>();
+
+  /** The target of each live migration that no stop or start has followed, by resource. */
+  private final Map<String, String> migrationTargets = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();
   private final Counts counts = new Counts();
@@ -153,13 +157,23 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Returns the nodes that run a resource, or that started it and lost power without being fenced.
+   * Returns the nodes that run a resource, that started it and lost power without being fenced, or
+   * to which its unfinished live migration leads.
    */
   private Set<String> possibleHolders(String resource) {
     Set<String> nodes = new TreeSet<>(lastStartedOn.getOrDefault(resource, Set.of()));
     nodes.retainAll(unconfirmed);
     nodes.addAll(actualState.nodesOf(resource));
+    Optional.ofNullable(migrationTargets.get(resource)).ifPresent(nodes::add);
     return nodes;
+  }
+
+  private void trackMigration(OperationRequest request) {
+    if (request.is(Task.MIGRATE_TO)) {
+      migrationTargets.put(request.resource(), request.meta().get("migrate_target"));
+    } else if (request.is(Task.STOP) || request.is(Task.START)) {
+      migrationTargets.remove(request.resource());
+    }
   }
 
   @Override
@@ -291,6 +305,7 @@ class SafetyChecker implements Watcher {
    */
   @Override
   public void called(String node, OperationRequest request) {
+    trackMigration(request);
     counts.operations++;
     Long term = terms.get(request);
     if (term != null && !request.recurring()) {

@@ -180,6 +180,34 @@ class SafetyCheckerTest {
     assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
   }
 
+  /** {@code crm_simulate} also lets the source shut down without a stop. */
+  @Test
+  void maintenanceOfMigrationTargetKeepsResourceUnmanagedUntilItIsStopped() throws CibException {
+    String n2InMaintenance = "node 2: n2 attributes maintenance=true\nprimitive db Dummy";
+    MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
+    OperationRequest stop = request("n2", "stop");
+    start("n1");
+    safety.called(
+        "n1",
+        new OperationRequest(
+            "db",
+            stop.agent(),
+            "migrate_to",
+            0,
+            "n1",
+            Map.of(),
+            Map.of("migrate_target", "n2"),
+            1,
+            0));
+
+    decideShutdownOfN1(n2InMaintenance);
+    assertDoesNotThrow(() -> safety.left("n1", leave));
+
+    safety.called("n2", stop);
+    decideShutdownOfN1(n2InMaintenance);
+    assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
+  }
+
   private void decideShutdownOfN1(String configuration) throws CibException {
     Element cib =
         ClusterReader.parse(
