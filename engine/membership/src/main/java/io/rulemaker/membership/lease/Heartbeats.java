@@ -194,7 +194,7 @@ public final class Heartbeats {
   }
 
   /** Sends a vote request to a member, at most four times per lease period. */
-  private void requestVote(String node) {
+  public void requestVote(String node) {
     long lastMs = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (self.nowMs() - lastMs >= self.leaseMs() / 4 || self.nowMs() < lastMs) {
       voteRequestedAtMs.put(node, self.nowMs());

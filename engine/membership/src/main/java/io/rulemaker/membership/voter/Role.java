@@ -189,6 +189,11 @@ final class Role {
 
   void handleVoteRequest(String candidate, VoteRequest request) {
     if (votes.rejectIfForbidden(candidate, request)) {
+      if (state.current() instanceof MemberState.Leader && request.term() > disk.promised()) {
+        // The candidate may still be listed as a follower, and would soon lead a minority. If it
+        // can receive, it rejects this request, and a re-election admits it.
+        state.leadership().term().heartbeats().requestVote(candidate);
+      }
       return;
     }
     stepDown.resign("voted for " + candidate);
