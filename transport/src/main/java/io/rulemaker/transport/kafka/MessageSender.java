@@ -221,14 +221,16 @@ final class MessageSender implements AutoCloseable {
     }
   }
 
-  /** Lets earlier messages precede the leader's. Unlike a producer's flush, it has a timeout. */
-  private void flush() {
-    long startNs = System.nanoTime();
+  /**
+   * Waits until each sent record is acknowledged or has failed. Unlike a producer's flush, it has a
+   * timeout. A failure in a transaction is reported by the commit.
+   */
+  private void awaitAcknowledgements(long startNs) {
     while (!unacknowledged.isEmpty()) {
       try {
         unacknowledged.remove().get(remainingNs(startNs), TimeUnit.NANOSECONDS);
       } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
-        LOG.debug("Becoming the leader with an unacknowledged message: {}", e.toString());
+        LOG.debug("A message was not acknowledged: {}", e.toString());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
@@ -242,7 +244,7 @@ final class MessageSender implements AutoCloseable {
     if (!isLeader) {
       return;
     }
-    flush();
+    awaitAcknowledgements(System.nanoTime()); // Earlier messages precede the leader's.
     String id = settings.get().leaderTransactionalId();
     String timeoutMs =
         String.valueOf(Math.min(2 * deliveryTimeoutMs(settings.get()), MAX_TRANSACTION_TIMEOUT_MS));
@@ -282,6 +284,9 @@ final class MessageSender implements AutoCloseable {
       if (!actions.isEmpty()) {
         produce(records.leadershipCheck(), startNs);
       }
+      // The client checks for unsent records before it looks for a commit request. If both arrive
+      // in between, it commits first, and the brokers reject the empty transaction.
+      awaitAcknowledgements(startNs);
       await(startNs, leaderProducer::commitTransaction);
       if (isStale(startNs)) {
         onWriteFailure(new KafkaException("the brokers did not acknowledge in time"));
@@ -320,14 +325,11 @@ final class MessageSender implements AutoCloseable {
     Producer<byte[], byte[]> producer = leads ? leaderProducer : plainProducer;
     // A producer that has lost all connections discards its metadata, and would drop the record.
     await(atNs, () -> producer.partitionsFor(record.topic()));
-    if (leads) {
-      producer.send(record);
-      return;
-    }
+
     while (!unacknowledged.isEmpty() && unacknowledged.peek().isDone()) {
       unacknowledged.remove();
     }
-    unacknowledged.add(producer.send(record, this::onCompletion));
+    unacknowledged.add(producer.send(record, leads ? null : this::onCompletion));
   }
 
   private void onCompletion(Object metadata, Exception failure) {
