@@ -2,7 +2,6 @@ package io.rulemaker.transport.identity;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 
 /** Joins and splits the binary fields of authenticated messages. */
 public final class Bytes {
@@ -13,8 +12,14 @@ public final class Bytes {
   }
 
   public static byte[] concat(byte[]... parts) {
-    ByteBuffer all = ByteBuffer.allocate(Stream.of(parts).mapToInt(part -> part.length).sum());
-    Stream.of(parts).forEach(all::put);
+    int length = 0;
+    for (byte[] part : parts) {
+      length += part.length;
+    }
+    ByteBuffer all = ByteBuffer.allocate(length);
+    for (byte[] part : parts) {
+      all.put(part);
+    }
     return all.array();
   }
 

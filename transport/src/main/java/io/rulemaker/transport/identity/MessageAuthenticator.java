@@ -14,9 +14,11 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -32,6 +34,7 @@ public final class MessageAuthenticator {
 
   private final NodeIdentity identity;
   private final LRUMap<List<Object>, SecretPair> secrets = new LRUMap<>(16, MAX_CACHED_SECRETS);
+  private final LRUMap<MacKey, Mac> macs = new LRUMap<>(16, MAX_CACHED_SECRETS);
 
   /**
    * The secret for messages to one node.
@@ -91,7 +94,12 @@ public final class MessageAuthenticator {
       in.getLong();
       readWithLength(in);
       long receiver = in.getLong();
-      return identity.ownKeys().filter(own -> own.publicKey().id() == receiver).findAny();
+      for (NodeKey own : identity.ownKeys()) {
+        if (own.publicKey().id() == receiver) {
+          return Optional.of(own);
+        }
+      }
+      return Optional.empty();
     } catch (BufferUnderflowException e) {
       return Optional.empty();
     }
@@ -114,9 +122,17 @@ public final class MessageAuthenticator {
         .isPresent();
   }
 
-  private static byte[] mac(SecretKeySpec secret, String purpose, byte[] body) {
-    return Hmac.sha256(Hmac.sha256(secret.getEncoded(), utf8("mac\n" + purpose)), body);
+  private byte[] mac(SecretKeySpec secret, String purpose, byte[] body) {
+    MacKey key = new MacKey(secret, purpose);
+    Mac prototype = macs.get(key);
+    if (prototype == null) {
+      prototype = Hmac.prototype(Hmac.sha256(secret.getEncoded(), utf8("mac\n" + purpose)));
+      macs.put(key, prototype);
+    }
+    return Hmac.sha256(prototype, body);
   }
+
+  private record MacKey(SecretKeySpec secret, String purpose) {}
 
   /** Returns a message with a signature that every node can verify. */
   public byte[] sign(String purpose, byte[] body) {
@@ -169,13 +185,14 @@ public final class MessageAuthenticator {
   }
 
   private int renewals() {
-    return (int) identity.ownKeys().count() - 1;
+    return identity.ownKeys().size() - 1;
   }
 
   private static byte[] header(NodeKey own, int certificates) {
     byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(own.publicKey().id()).array();
+    List<X509Certificate> chain = own.chain();
     return concat(
-        id, withLength(NodeKey.encode(own.chain().stream().limit(certificates).toList())));
+        id, withLength(NodeKey.encode(chain.subList(0, Math.min(certificates, chain.size())))));
   }
 
   /**

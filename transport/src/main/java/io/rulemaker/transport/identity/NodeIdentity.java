@@ -143,8 +143,11 @@ public final class NodeIdentity {
   }
 
   /** Returns the current key of this node, followed by those that it has recently replaced. */
-  Stream<NodeKey> ownKeys() {
-    return Stream.concat(Stream.of(key), recent(ownReplacedNs));
+  List<NodeKey> ownKeys() {
+    NodeKey current = key;
+    return ownReplacedNs.isEmpty()
+        ? List.of(current)
+        : Stream.concat(Stream.of(current), recent(ownReplacedNs)).toList();
   }
 
   private <T> Stream<T> recent(Map<T, Long> sinceNs) {

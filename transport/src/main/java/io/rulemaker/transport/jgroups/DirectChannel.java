@@ -105,6 +105,8 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     }
     NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
     authenticator = new MessageAuthenticator(identity);
+    // This also compiles the elliptic curve code before all members begin their handshakes.
+    authenticator.deriveMemberSecrets();
     keys = new KeyExchange(identity, authenticator);
     sockets = new TlsSockets(identity, sessions::accept);
     this.arrivalListener = arrivalListener;

@@ -49,6 +49,9 @@ final class FailureDetector {
   /** How long only TCP must work on a link before UDP is considered blocked, in ms. */
   private static final long UDP_BLOCKED_MS = 5_000;
 
+  /** How much slower than a datagram a TCP message may be, because more threads handle it. */
+  private static final int TCP_DELAY_FACTOR = 4;
+
   /** One running instance of another node. */
   interface Peer {
     /** Requests a heartbeat on all TCP connections, without blocking. */
@@ -216,6 +219,7 @@ final class FailureDetector {
     long lastRequestStampMs = -1;
     long lastResponseStampMs = -1;
     long lastUdpMs;
+    long roundTripMs;
     long lastTcpMs;
     long onlyTcpMs;
     long keepConnectionUntilMs;
@@ -244,6 +248,10 @@ final class FailureDetector {
     private long stalledAtLastSignMs;
     private long lastMessageMs;
     private long nextTcpRequestMs;
+    private long lastProbeMs;
+    private long lastTcpRequestMs;
+    private int stride = 1;
+    private int skippedRounds;
 
     private Watch(String node, long pairId, List<String> addresses, Peer peer) {
       this.node = node;
@@ -283,6 +291,17 @@ final class FailureDetector {
       synchronized (FailureDetector.this) {
         lastMessageMs = nowMs();
         signOfLife(lastMessageMs);
+      }
+    }
+
+    /**
+     * Probes the peer only in every nth round for as long as it answers. The skipped rounds do not
+     * count as silence, so they delay the detection of a loss, by at most a third of the timeout,
+     * and never shorten the tolerance.
+     */
+    void setStride(int rounds) {
+      synchronized (FailureDetector.this) {
+        stride = rounds;
       }
     }
 
@@ -386,6 +405,7 @@ final class FailureDetector {
           link.keepConnectionUntilMs = Math.max(link.keepConnectionUntilMs, nowMs + RESUME_MS);
         }
         link.lastResponseStampMs = stampMs;
+        link.roundTripMs = nowMs - stampMs;
         link.lastUdpMs = nowMs;
         link.onlyTcpMs = 0;
         signOfLife(nowMs);
@@ -396,7 +416,28 @@ final class FailureDetector {
       return !link.lacksUdp() && nowMs - link.lastUdpMs < 2 * intervalMs();
     }
 
+    private boolean hasAnswered(Link link) {
+      return link.lastResponseStampMs >= lastProbeMs && link.lastTcpMs >= lastTcpRequestMs;
+    }
+
+    private void skipRound(long nowMs) {
+      skippedRounds++;
+      lastSignMs = Math.min(nowMs, lastSignMs + intervalMs());
+      lastMessageMs = Math.min(nowMs, lastMessageMs + intervalMs());
+      for (Link link : links) {
+        link.lastUdpMs = Math.min(nowMs, link.lastUdpMs + intervalMs());
+        link.lastTcpMs = Math.min(nowMs, link.lastTcpMs + intervalMs());
+      }
+    }
+
     private void probe(long nowMs, Datagrams out, List<Runnable> sends) {
+      if (skippedRounds + 1 < Math.min(stride, timeout.ms() / 3 / intervalMs())
+          && links.stream().allMatch(this::hasAnswered)) {
+        skipRound(nowMs);
+        return;
+      }
+      skippedRounds = 0;
+      lastProbeMs = nowMs;
       for (Link link : links) {
         InetSocketAddress destination = link.destination;
         if (destination != null) {
@@ -415,6 +456,7 @@ final class FailureDetector {
       if ((idle && nowMs >= nextTcpRequestMs)
           || links.stream().noneMatch(link -> isUdpFlowing(link, nowMs))) {
         nextTcpRequestMs = nowMs + idleMs / 2;
+        lastTcpRequestMs = nowMs;
         sends.add(peer::requestHeartbeat);
       }
     }
@@ -437,12 +479,12 @@ final class FailureDetector {
 
     /**
      * Replaces a silent connection, whose next retransmission may be far away. While datagrams show
-     * that the peer is unreachable or paused, a new connection would be no better.
+     * that the peer is unreachable or paused, a new connection would be no better. Slow datagrams
+     * show an overloaded host, for which each handshake would delay further connections.
      */
     private void checkConnection(Link link, long nowMs) {
-      long silentMs = nowMs - link.lastTcpMs;
-      if (silentMs >= stallMs()
-          && nowMs >= link.keepConnectionUntilMs
+      long graceMs = Math.min(TCP_DELAY_FACTOR * link.roundTripMs, timeout.ms());
+      if (nowMs - graceMs >= Math.max(link.lastTcpMs + stallMs(), link.keepConnectionUntilMs)
           && (isUdpFlowing(link, nowMs)
               || link.lacksUdp()
               || nowMs - link.lastArrivalMs() >= timeout.ms())) {

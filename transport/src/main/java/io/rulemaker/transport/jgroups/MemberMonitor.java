@@ -22,6 +22,9 @@ final class MemberMonitor extends Protocol implements RedundantTransport.Listene
   private static final byte[] REQUEST = {1};
   private static final byte[] RESPONSE = {};
 
+  /** How many of its idle peers a member probes in each round, at least. */
+  private static final int PROBES_PER_ROUND = 4;
+
   final FailureDetector detector;
   private final RedundantTransport transport;
   private final MergeGrace grace;
@@ -165,14 +168,29 @@ final class MemberMonitor extends Protocol implements RedundantTransport.Listene
   }
 
   private boolean consumeHeartbeat(Message message) {
-    if (message.getHeader(id) == null) {
+    boolean heartbeat = message.getHeader(id) != null;
+    Member sender = members.get(message.getSrc());
+    if (sender != null) {
+      sender.watch.setStride(heartbeat ? idleStride(sender.address) : 1);
+    }
+    if (!heartbeat) {
       return false;
     }
     // A member that was excluded gets no response, and so learns that its view is outdated.
-    if (message.getLength() > 0 && members.containsKey(message.getSrc())) {
+    if (message.getLength() > 0 && sender != null) {
       sendHeartbeat(message.getSrc(), RESPONSE);
     }
     return true;
+  }
+
+  /**
+   * Returns the stride for a peer that sends only heartbeats, so that their total number grows
+   * linearly with the cluster. The detection of a single loss always involves the coordinator.
+   */
+  private int idleStride(Address peer) {
+    List<Address> current = view;
+    boolean coordinator = current.indexOf(peer) == 0 || current.indexOf(local_addr) == 0;
+    return coordinator ? 1 : Math.max(1, current.size() / PROBES_PER_ROUND);
   }
 
   private void sendHeartbeat(Address member, byte[] kind) {

@@ -315,4 +315,53 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
     run(5_000);
     assertEquals(List.of(true, true), linksUp());
   }
+
+  @Test
+  void strideReducesHeartbeatsButNotTheTolerance() {
+    start(3_000, 1);
+    watch.setStride(100);
+    sent.clear();
+    run(10_000);
+    assertEquals(10, sent.size(), "one in each third of the timeout");
+    assertEquals(List.of(), misses);
+    assertEquals(List.of(), reconnects);
+
+    for (int i = 0; i < 100; i++) {
+      setLink(0, false);
+      run(2_700);
+      setLink(0, true);
+      run(2_000 + 13 * i);
+    }
+    assertNotLost();
+
+    setLink(0, false);
+    run(10_000);
+    assertEquals(lastAnswerMs + 1_000 + 3_000, lostMs);
+  }
+
+  @Test
+  void strideDoesNotHideStalledConnection() {
+    start(3_000, 1);
+    watch.setStride(4);
+    tcp[0] = false;
+    run(3_000);
+    assertFalse(reconnects.isEmpty());
+  }
+
+  @Test
+  void keepsSlowConnectionWhileDatagramsAreSlowToo() {
+    start(3_000, 1);
+    setLink(0, false);
+    run(250);
+    for (int round = 1; round <= 40; round++) {
+      run(250);
+      receive(sent.get(sent.size() - 2).toResponse());
+      if (round % 7 == 0) {
+        watch.dataReceived(0);
+        watch.messageReceived();
+      }
+    }
+    assertEquals(List.of(), reconnects);
+    assertNotLost();
+  }
 }
