@@ -60,7 +60,7 @@ final class BusCodec {
   /** A message that is encoded once, by the first thread that transmits it. */
   final class Outgoing {
     final Traffic traffic;
-    private final Message message;
+    final Message message;
     private byte[] bytes;
 
     private Outgoing(Message message) {

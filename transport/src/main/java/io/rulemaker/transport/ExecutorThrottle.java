@@ -14,6 +14,7 @@ import io.rulemaker.transport.MemberChannel.Arrival;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,8 +27,9 @@ import org.slf4j.LoggerFactory;
  * per second. Camel's throttler has no weights, and reorders the messages that it delays.
  *
  * <p>Each executor has its own queues, with at most one released message each, so a flood delays
- * only its sender. Queries have a separate queue and quota, so that they do not delay results.
- * Thread-safe.
+ * only its sender. Queries have a separate queue and quota, so that they do not delay results. A
+ * query also waits for the reply to the previous one, so that they cannot accumulate on a busy
+ * node. Thread-safe.
  */
 final class ExecutorThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorThrottle.class);
@@ -46,6 +48,12 @@ final class ExecutorThrottle {
   private static final long REQUEST_COST_MS = 20;
 
   private static final int BYTES_PER_MS = 8 << 10;
+
+  /** A quarter of the rate at which a node builds, encodes and sends the reply to a query. */
+  private static final int REPLY_BYTES_PER_MS = 2 << 10;
+
+  /** How long a query without a reply delays the next one. */
+  private static final long REPLY_TIMEOUT_MS = 5_000;
 
   final QueueMeter meter = new QueueMeter("executors");
   private final Clock clock;
@@ -75,6 +83,11 @@ final class ExecutorThrottle {
     boolean busy;
 
     boolean reported;
+
+    /** The ID of the last query, and the time until which its reply is awaited, in ms. */
+    long queryId;
+
+    long replyDueMs = Long.MIN_VALUE;
   }
 
   /**
@@ -136,9 +149,30 @@ final class ExecutorThrottle {
     } else if (message instanceof RegisterExecutor registration) {
       return REQUEST_COST_MS + registration.reports().stream().mapToLong(this::costMs).sum();
     }
-    boolean query =
-        message instanceof ForwardRequest request && request.command() instanceof Command.Query;
-    return REQUEST_COST_MS + (query ? queryReplyBytes / BYTES_PER_MS : 0);
+    return REQUEST_COST_MS + (isQuery(message) ? queryReplyBytes / REPLY_BYTES_PER_MS : 0);
+  }
+
+  private static boolean isQuery(Message message) {
+    return message instanceof ForwardRequest request && request.command() instanceof Command.Query;
+  }
+
+  /** Observes a released message before the node can answer it. */
+  synchronized void recordDecoded(Arrival.Bytes released, Message message) {
+    if (isQuery(message)) {
+      Account account = accounts.get(Source.of(released));
+      account.queryId = ((ForwardRequest) message).id();
+      account.replyDueMs = clock.nowMs() + REPLY_TIMEOUT_MS;
+    }
+  }
+
+  /** Observes the encoded response to a node's request. */
+  synchronized void recordResponse(String node, long id) {
+    for (boolean bulk : List.of(true, false)) {
+      Account account = accounts.get(new Source(node, bulk));
+      if (account != null && account.queryId == id) {
+        account.replyDueMs = Long.MIN_VALUE;
+      }
+    }
   }
 
   /** Observes an outgoing message and its size before compression. */
@@ -165,6 +199,8 @@ final class ExecutorThrottle {
     account.busy = !account.queue.isEmpty();
     if (account.busy && account.paidMs > nowMs) {
       timers.after(account.paidMs - nowMs, () -> releaseNext(account));
+    } else if (account.busy && account.replyDueMs > nowMs) {
+      timers.after(REQUEST_COST_MS, () -> releaseNext(account));
     } else if (account.busy) {
       Waiting next = account.queue.remove();
       account.queuedBytes -= next.message().body().length;

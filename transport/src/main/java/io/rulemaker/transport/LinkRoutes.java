@@ -4,6 +4,7 @@ import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.MemberMessage.ForwardResponse;
 import io.rulemaker.membership.Traffic;
 import io.rulemaker.transport.BusCodec.Incoming;
 import io.rulemaker.transport.BusCodec.Outgoing;
@@ -105,7 +106,7 @@ final class LinkRoutes extends RouteBuilder {
         .doFinally()
         .process(exchange -> outgoing.leave(recipient(exchange), traffic(exchange)))
         .end();
-    from(TRANSMIT).routeId("transmit").process(LinkRoutes::encode).to(members);
+    from(TRANSMIT).routeId("transmit").process(this::encode).to(members);
   }
 
   private void configureInbound() {
@@ -190,8 +191,12 @@ final class LinkRoutes extends RouteBuilder {
     exchange.getMessage().setHeader(TRAFFIC_HEADER, message.traffic);
   }
 
-  private static void encode(Exchange exchange) {
-    exchange.getMessage().setBody(((Outgoing) body(exchange)).bytes());
+  private void encode(Exchange exchange) {
+    Outgoing next = (Outgoing) body(exchange);
+    exchange.getMessage().setBody(next.bytes());
+    if (next.message instanceof ForwardResponse response) {
+      throttle.recordResponse(recipient(exchange), response.id());
+    }
   }
 
   private void classify(Exchange exchange) {
@@ -227,9 +232,10 @@ final class LinkRoutes extends RouteBuilder {
 
   /** A node counts as an executor until this one has learned that it was added as a member. */
   private Incoming decodeThrottled(Arrival.Bytes bytes) {
-    return listener.isExecutor(bytes.sender())
-        ? codec.decodeFromExecutor(bytes)
-        : codec.decode(bytes);
+    Incoming received =
+        listener.isExecutor(bytes.sender()) ? codec.decodeFromExecutor(bytes) : codec.decode(bytes);
+    throttle.recordDecoded(bytes, received.message());
+    return received;
   }
 
   private void charge(Exchange exchange) {

@@ -57,10 +57,24 @@ class ExecutorThrottleTest {
   @Test
   void chargesQueryForSizeOfReply() {
     Reply state = new Reply.State("a", "a", 1, true, List.of(), true, null, List.of(), List.of());
-    throttle.recordSent(state, 8 << 20);
+    throttle.recordSent(state, 2 << 20);
     offer(100, 1);
 
     assertEquals(12, run(10_000, new ForwardRequest(2, new Command.Query()), 100).size());
+  }
+
+  @Test
+  void queryWaitsForReplyToPreviousOne() {
+    Message query = new ForwardRequest(2, new Command.Query());
+    throttle.recordDecoded(offer(2, 1).get(0), query);
+    assertEquals(1, run(2_000, query, 100).size());
+
+    throttle.recordResponse("x", 1);
+    throttle.recordResponse("y", 2);
+    assertEquals(0, run(1_000, query, 100).size());
+
+    throttle.recordResponse("x", 2);
+    assertEquals(1, run(50, query, 100).size());
   }
 
   @Test

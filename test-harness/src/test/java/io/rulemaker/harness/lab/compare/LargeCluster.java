@@ -129,8 +129,8 @@ final class LargeCluster implements AutoCloseable {
               .formatted(executor.name()));
     }
     lab.write(host, "/tmp/cluster.crm", "644", text.toString());
-    // All hosts share the cores, and the services answer their clients with a nice value of -10.
-    lab.script(host, "nice -n -19 rulemaker configure replace --force /tmp/cluster.crm");
+
+    lab.script(host, "setsid --wait rulemaker configure replace --force /tmp/cluster.crm");
   }
 
   /** Returns the members that are powered on. */

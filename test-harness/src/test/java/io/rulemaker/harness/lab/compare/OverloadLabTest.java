@@ -72,8 +72,8 @@ class OverloadLabTest {
 
   /** Starts the flood, which ends when the lab is removed. */
   private static void startFlood(Lab lab) throws LabException, IOException {
-    // A real executor has its own cores, so the busy members must not starve this one.
-    List<String> command = new ArrayList<>(List.of("nice", "-n", "-10"));
+    // The kernel divides CPU time between sessions, so the flood and each client have their own.
+    List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
     command.addAll(
         ChildJvm.command(
             "-Xmx1g",
@@ -95,7 +95,7 @@ class OverloadLabTest {
   private int queryUntilFinished(Lab lab, String host) throws LabException {
     int queries = 0;
     for (; !finished; queries++) {
-      String status = lab.run(host, "rulemaker", "status", "--output-as=json");
+      String status = lab.run(host, "setsid", "--wait", "rulemaker", "status", "--output-as=json");
       assertTrue(status.contains("\"r1000\""), "the status lists the resources");
     }
     return queries;
