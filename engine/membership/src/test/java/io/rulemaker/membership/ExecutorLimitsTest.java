@@ -91,11 +91,46 @@ class ExecutorLimitsTest {
   }
 
   @Test
-  void ignoresOversizedRegistration() {
-    register(2_001, i -> new Event.AttributeChanged("x", "a" + i, "v"));
+  void admitsExecutorWithLongBacklogAndProcessesItInParts() {
+    IntFunction<Event> event = i -> new Event.AttributeChanged("x", "a" + i, "v");
+    register(2_001, event);
+    assertEquals(2_000, count("nvpair"));
 
-    assertEquals(0, count("nvpair"));
-    assertTrue(leader.state().notes().toString().contains("too many reports"));
+    leader.step(
+        new MemberInput.MessageReceived("x", new Report("x#9", 2_001, event.apply(2_001), null)));
+    cluster.until(() -> count("nvpair") == 2_001);
+  }
+
+  @Test
+  void ignoresRegistrationWithInventedResources() {
+    List<String> busy = IntStream.range(0, 3_000).mapToObj(i -> "r" + i).toList();
+    Message request =
+        new RegisterExecutor(leader.state().term(), "x#9", false, 0, List.of(), busy, List.of());
+
+    leader.step(new MemberInput.MessageReceived("x", request));
+
+    assertTrue(leader.state().notes().toString().contains("far more resources"));
+  }
+
+  @Test
+  void recordsMonitorFailureAboveHistoryLimit() {
+    cluster.machine("x").stall(true);
+    register(401, i -> i <= 400 ? inventedStart(i) : monitorResult(0));
+    cluster.run(100);
+
+    leader.step(
+        new MemberInput.MessageReceived("x", new Report("x#9", 402, monitorResult(1), null)));
+    cluster.run(100);
+
+    assertTrue(ScriptedCluster.text(leader.state().cib()).contains("known_last_failure_0"));
+  }
+
+  private static Event monitorResult(int exitCode) {
+    AgentId agent = AgentId.parse("ocf:heartbeat:Dummy");
+    OperationRequest monitor =
+        new OperationRequest("known", agent, "monitor", 10_000, "x", Map.of(), Map.of(), 1, 0);
+    return new Event.OperationFinished(
+        new TransitionKey(1, 1, 0, "c"), "x", monitor, OperationResult.done(exitCode));
   }
 
   @Test

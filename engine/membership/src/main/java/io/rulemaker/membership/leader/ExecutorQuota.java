@@ -5,6 +5,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Hold;
@@ -20,11 +21,11 @@ import java.util.Set;
 
 /** Limits what an executor can add to the status and the configuration, which all members copy. */
 final class ExecutorQuota {
-  /** The limit for each list in one message, which the leader processes in one step. */
+  /** How many reports, or resources beyond the configured ones, the leader takes in one step. */
   static final int MAX_ENTRIES = 2_000;
 
-  /** The limit for the names of the resources that an executor holds, in characters. */
-  private static final int MAX_HOLDS_SIZE = 128 << 10;
+  /** The limit for the average length of the names of held resources, in characters. */
+  private static final int MAX_AVERAGE_NAME = 64;
 
   // The size of an executor's state, in characters, above which only awaited results are accepted.
   private static final int STATE_SIZE = 1 << 20;
@@ -48,18 +49,25 @@ final class ExecutorQuota {
     this.control = control;
   }
 
-  /** Returns whether a message of an executor has too many entries to be processed. */
-  static boolean isOversized(Message message) {
+  /** Returns whether a message of an executor lists far more resources than are configured. */
+  static boolean isOversized(Message message, Element cib) {
+    int entries = 0;
     if (message instanceof RegisterExecutor request) {
-      return Math.max(request.reports().size(), request.busyResources().size()) > MAX_ENTRIES
-          || isOversized(request.holds());
+      entries = Math.max(request.busyResources().size(), entriesOf(request.holds()));
+    } else if (message instanceof LeaveRequest request) {
+      entries = entriesOf(request.holds());
     }
-    return message instanceof LeaveRequest request && isOversized(request.holds());
+    // An instance has a second hold during an activation.
+    return entries > MAX_ENTRIES && entries > MAX_ENTRIES + 2 * resourceCount(cib);
   }
 
-  private static boolean isOversized(List<Hold> holds) {
-    return holds.size() > MAX_ENTRIES
-        || holds.stream().mapToInt(hold -> hold.resource().length()).sum() > MAX_HOLDS_SIZE;
+  private static int entriesOf(List<Hold> holds) {
+    int characters = holds.stream().mapToInt(hold -> hold.resource().length()).sum();
+    return Math.max(holds.size(), characters / MAX_AVERAGE_NAME);
+  }
+
+  private static int resourceCount(Element cib) {
+    return cib.child("configuration").descendants("primitive").size();
   }
 
   /**
@@ -71,11 +79,22 @@ final class ExecutorQuota {
     if (event instanceof Event.OperationFinished done) {
       long term = control.controller().identity().term();
       var action = new Effect.PerformOperation(done.key(), term, executor, done.request());
-      return control.controller().isAwaitingResult(action) || !isFull(executor);
+      return control.controller().isAwaitingResult(action)
+          || !isFull(executor)
+          || isRecorded(executor, done.request());
     }
     List<AttributeChanged> pending =
         accepted.stream().map(ExecutorQuota::attributeChangeIn).filter(Objects::nonNull).toList();
     return attributeDenial(event, control.cib(), pending).isEmpty();
+  }
+
+  /** Returns whether a result, such as that of a failed monitor, replaces an earlier one. */
+  private boolean isRecorded(String executor, OperationRequest request) {
+    return StatusDocument.stateOf(control.cib(), executor).stream()
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
+        .filter(history -> request.resource().equals(history.get("id")))
+        .flatMap(history -> history.children().stream())
+        .anyMatch(entry -> request.key().equals(entry.get("id")));
   }
 
   private boolean isFull(String executor) {
@@ -83,16 +102,15 @@ final class ExecutorQuota {
     if (state != null
         && (last == null || last.state() != state || last.revision() != state.revision())) {
       long excess = sizeOf(state) - STATE_SIZE;
-      boolean full =
-          excess > 0
-              && excess / STATE_SIZE_PER_RESOURCE
-                  >= control.cib().child("configuration").descendants("primitive").size();
+      boolean full = excess > 0 && excess / STATE_SIZE_PER_RESOURCE >= resourceCount(control.cib());
       last = new Measurement(state, state.revision(), full);
-      if (full && reported.add(executor)) {
+      if (!full) {
+        reported.remove(executor);
+      } else if (reported.add(executor)) {
         control.note(
-            "Ignoring unrequested results from executor '%s', whose history is implausibly large. Check that host for a compromise"
+            "Ignoring the results of unknown operations from executor '%s', whose history is implausibly large. Check that host for a compromise"
                 .formatted(executor),
-            () -> true);
+            () -> reported.contains(executor) && isFull(executor));
       }
     }
     return state != null && last.full();

@@ -280,7 +280,9 @@ public final class FollowerAdmission {
                 copy -> UndeliveredActions.without(copy, UndeliveredActions.known(List.of(), open)))
             .orElse(null);
     publisher.acknowledge(discarded);
-    List<Event> events = eventsOf(node, history, request.leaving(), open);
+    // The executor sends the rest of a long backlog again, because it is not acknowledged.
+    List<Report> batch = open.stream().limit(ExecutorQuota.MAX_ENTRIES).toList();
+    List<Event> events = eventsOf(node, history, request.leaving(), batch);
     // The status may lack these actions, so probe their resources after they have finished.
     request.busyResources().forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
     registry.barrier().forget(node);

@@ -71,8 +71,10 @@ public final class FollowerMessageHandler {
 
   /** Handles a message, unless it is for another term or its sender is unknown. */
   public void handle(String sender, Message message) {
-    if (!view.isMember(sender) && ExecutorQuota.isOversized(message)) {
-      distrust(sender, "is ignored because it lists too many reports or resources");
+    if (!view.isMember(sender) && ExecutorQuota.isOversized(message, control.cib())) {
+      distrust(
+          sender,
+          "is ignored because it lists far more resources than are configured. Check that host for a compromise, and reboot it");
     } else if (message instanceof MemberMessage.HeartbeatResponse response) {
       if (response.term() == term.number()) {
         handleHeartbeatResponse(sender, response);
