@@ -10,9 +10,13 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +53,31 @@ class WatchdogHoldersTest {
     cluster.machine(node).powerOff();
     cluster.machine("b").answer(new Command.ConfirmDown(node));
     cluster.run(10_000);
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @Test
+  void waitOfEarlierTermDoesNotCompleteManualFencing() {
+    start("c", MANAGED);
+    List<FenceNode> waits = new ArrayList<>();
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void fencing(SimulatedService service, FenceNode action) {
+            waits.add(action);
+          }
+        });
+    cluster.machine("a").ask(new Command.FenceNow("c", "reboot"));
+    cluster.until(() -> !waits.isEmpty());
+
+    FencingResult done = new FencingResult(FencingResult.Outcome.DONE, "", FencingResult.WATCHDOG);
+    cluster
+        .virtual
+        .machine("a")
+        .service()
+        .happened(new Event.FencingFinished(null, waits.get(0).request(), done));
+    cluster.run(60_000);
+
     assertEquals(1, cluster.nodesOf("db").size());
   }
 

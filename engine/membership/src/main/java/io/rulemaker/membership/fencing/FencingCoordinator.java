@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  */
 public final class FencingCoordinator {
 
+  /** By how much a timer may appear to expire early, in ms. */
+  private static final long ROUNDING_MS = 2;
+
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
@@ -196,7 +199,12 @@ public final class FencingCoordinator {
     PendingFencing fencing = find(fencer, event);
     String target = event.request().target();
     boolean alive = fencer.equals(target) || (fencing != null && fencing.targetRestarted);
-    if (!alive && (fencing == null || quorateSinceMs <= fencing.startedMs)) {
+    // Without a key, the result may be that of an equal request of an earlier term.
+    boolean early =
+        fencing != null
+            && event.key() == null
+            && self.nowMs() - fencing.startedMs + ROUNDING_MS < event.request().watchdogMs();
+    if (!alive && !early && (fencing == null || quorateSinceMs <= fencing.startedMs)) {
       return event;
     }
     if (fencing != null) {
