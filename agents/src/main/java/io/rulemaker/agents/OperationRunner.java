@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -202,7 +203,7 @@ public final class OperationRunner {
    */
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest requested = action.request();
-    if (started.isUndefinedAndInactive(requested)) {
+    if (started.isUndefinedAndInactive(requested) || started.probesFormerId(requested)) {
       OperationResult absent =
           OperationResult.done(requested.is(Task.MONITOR) ? ExitCode.NOT_RUNNING : ExitCode.OK);
       started.recordResult(requested, absent);
@@ -225,11 +226,8 @@ public final class OperationRunner {
         action,
         first,
         (done, result) -> {
-          boolean gone =
-              starts
-                  ? result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK
-                  : StartedResources.isAbsent(result);
-          if (gone) {
+          boolean agentRemoved = !starts && result.status() == ExecutionStatus.NOT_INSTALLED;
+          if (agentRemoved || !started.differsFromStart(requested)) {
             callAgent(action, requested, whenDone);
           } else {
             whenDone.accept(starts ? action : done, result);
@@ -251,16 +249,21 @@ public final class OperationRunner {
       BiConsumer<PerformOperation, OperationResult> whenDone) {
     PerformOperation performed =
         new PerformOperation(action.key(), action.term(), action.node(), request);
-    started.recordBegin(request);
+    try {
+      started.recordBegin(request);
+    } catch (IOException e) {
+      String reason = "cannot record the resource in the runtime directory: " + e.getMessage();
+      OperationResult failed =
+          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
+      outbox.add(
+          () -> locked(() -> whenDone.accept(performed, started.recordResult(request, failed))));
+      return;
+    }
     AtomicBoolean answered = new AtomicBoolean();
     Consumer<OperationResult> answer =
         result -> {
           if (answered.compareAndSet(false, true)) {
-            locked(
-                () -> {
-                  started.recordResult(request, result);
-                  whenDone.accept(performed, started.effectiveResult(request, result));
-                });
+            locked(() -> whenDone.accept(performed, started.recordResult(request, result)));
           }
         };
     Runnable launch =

@@ -1,26 +1,35 @@
 package io.rulemaker.agents;
 
+import io.rulemaker.cib.value.InstanceIds;
+
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.model.Holder;
+import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the agent and parameters that each resource was started with on this node, until it is
- * stopped. The resource may since have been changed in or removed from the configuration. A stop
- * with different parameters would find nothing to stop and report success, leaving the IP address
- * or file system active.
+ * The durable record of what this node may be running: the {@link Hold} of each instance, and the
+ * agent and parameters that it was started with. The resource may since have been changed in or
+ * removed from the configuration. A stop with different parameters would find nothing to stop and
+ * report success, leaving the IP address or file system active.
  *
  * <p>Callers must hold the lock of the owning {@link OperationRunner}.
  */
 final class StartedResources {
+  private static final Logger LOG = LoggerFactory.getLogger(StartedResources.class);
+
   /**
    * Operations that reuse the resource's start parameters, even if the configuration has since
    * changed.
@@ -41,27 +50,20 @@ final class StartedResources {
           "master_node_max");
 
   private final StartedResourceStore store;
-  private final Map<String, OperationRequest> started = new LinkedHashMap<>();
-
-  /**
-   * The last inconclusive operation, such as a failed probe, of each resource that was not started
-   * here. Its parameters may be wrong, so they are used only for a probe that has none, and in
-   * place of withheld ones.
-   */
-  private final Map<String, OperationRequest> suspected = new HashMap<>();
-
-  /** Resources that are being started and were not previously known to be active. */
-  private final Set<String> firstStarts = new HashSet<>();
+  private final Map<String, HeldResource> held = new LinkedHashMap<>();
 
   /** Loads the resources that a previous run of the service left running. */
   StartedResources(StartedResourceStore store) {
     this.store = store;
-    store.load().forEach(each -> started.put(each.resource(), each));
+    store.load().forEach(each -> held.put(each.hold().resource(), each));
   }
 
   /** Returns the start request of every resource that has not been stopped since. */
   List<OperationRequest> all() {
-    return List.copyOf(started.values());
+    return held.values().stream()
+        .filter(HeldResource::wasStarted)
+        .map(HeldResource::origin)
+        .toList();
   }
 
   /**
@@ -69,15 +71,32 @@ final class StartedResources {
    * hold no state.
    */
   boolean isIdle() {
-    return started.values().stream().allMatch(each -> each.agent().standard().equals("stonith"));
+    return all().stream().allMatch(each -> each.agent().standard().equals("stonith"));
   }
 
   /** Returns whether the request's agent or parameters differ from those of the last start. */
   boolean differsFromStart(OperationRequest requested) {
-    OperationRequest known = started.get(requested.resource());
-    return known != null
-        && !(known.agent().equals(requested.agent())
-            && resourceParameters(known).equals(resourceParameters(requested)));
+    HeldResource known = held.get(requested.resource());
+    return known != null && known.wasStarted() && !hasSameDefinition(known.origin(), requested);
+  }
+
+  private static boolean hasSameDefinition(OperationRequest one, OperationRequest other) {
+    return one.agent().equals(other.agent())
+        && resourceParameters(one).equals(resourceParameters(other));
+  }
+
+  /**
+   * Returns whether a request probes the former ID of a renamed resource: a probe under another ID
+   * has found an instance with the same definition, whose hold replaces this one.
+   */
+  boolean probesFormerId(OperationRequest requested) {
+    OperationRequest former = knownRequest(requested);
+    String id = InstanceIds.stripInstanceNumber(requested.resource());
+    return former != null
+        && requested.meta().containsKey(OperationRequest.FORGOTTEN)
+        && all().stream()
+            .filter(other -> other.probes() && hasSameDefinition(other, former))
+            .anyMatch(other -> !InstanceIds.stripInstanceNumber(other.resource()).equals(id));
   }
 
   /**
@@ -92,12 +111,11 @@ final class StartedResources {
 
   /** Returns the request whose parameters apply to the running instance; null if there is none. */
   private OperationRequest knownRequest(OperationRequest requested) {
-    OperationRequest known = started.get(requested.resource());
-    return known == null
-            && (requested.withholdsParameters()
-                || (requested.probes() && requested.lacksDefinition()))
-        ? suspected.get(requested.resource())
-        : known;
+    HeldResource known = held.get(requested.resource());
+    // The parameters of a failed probe may be wrong, so they only replace missing ones.
+    boolean missing =
+        requested.withholdsParameters() || (requested.probes() && requested.lacksDefinition());
+    return known != null && (known.wasStarted() || missing) ? known.origin() : null;
   }
 
   private static Map<String, String> resourceParameters(OperationRequest request) {
@@ -138,89 +156,72 @@ final class StartedResources {
     return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
   }
 
-  /** Records a start before the agent is called, because even a failed start may have effects. */
-  void recordBegin(OperationRequest request) {
-    if (startsInstance(request)) {
-      if (!started.containsKey(request.resource())) {
-        firstStarts.add(request.resource());
-      }
-      keep(request);
+  /**
+   * Stores an activation before the agent is called, because the service may not see its result. In
+   * memory, only the result strengthens the hold.
+   *
+   * @throws IOException if the agent must not be called
+   */
+  void recordBegin(OperationRequest request) throws IOException {
+    if (request.type().isActivating() && !request.agent().isFenceDevice()) {
+      Hold hold = Hold.of(request, null).mergedWith(holdOf(request));
+      HeldResource entry = entry(hold, request, startsInstance(request));
+      store.keep(entry);
+      Hold before =
+          Hold.possible(request.resource(), request.agent(), false).mergedWith(holdOf(request));
+      held.put(request.resource(), new HeldResource(before, entry.origin()));
     }
   }
 
-  /**
-   * Returns the result to report. A stop or demote counts as successful if the agent is not
-   * installed and the resource was never started here. Otherwise each node without the agent would
-   * be fenced for a failed stop.
-   */
-  OperationResult effectiveResult(OperationRequest request, OperationResult result) {
+  /** Updates the record with an operation's result, and returns the result to report. */
+  OperationResult recordResult(OperationRequest request, OperationResult actual) {
+    OperationResult result = effectiveResult(request, actual);
+    Hold hold = Hold.after(holdOf(request), request, result);
+    boolean reloaded =
+        (request.is(Task.RELOAD) || request.is(Task.RELOAD_AGENT))
+            && result.status() == ExecutionStatus.DONE
+            && result.exitCode() == ExitCode.OK;
+    if (hold != null) {
+      HeldResource entry = entry(hold, request, reloaded || startsInstance(request));
+      if (!entry.equals(held.put(request.resource(), entry)) || request.type().isActivating()) {
+        keep(entry);
+      }
+    } else if (held.remove(request.resource()) != null) {
+      store.forget(request.resource());
+    }
+    return result;
+  }
+
+  private OperationResult effectiveResult(OperationRequest request, OperationResult result) {
+    Hold.State state = holdOf(request) == null ? Hold.State.SUSPECTED : holdOf(request).state();
     boolean ends = request.is(Task.STOP) || request.is(Task.DEMOTE);
-    return ends && neverRan(result) && !started.containsKey(request.resource())
-        ? OperationResult.done(ExitCode.OK)
+    if (ends && state == Hold.State.SUSPECTED && result.status() == ExecutionStatus.NOT_INSTALLED) {
+      // Otherwise each node without the agent would be fenced for a failed stop.
+      return OperationResult.done(ExitCode.OK);
+    } else if (request.is(Task.STOP) && state == Hold.State.DOUBTFUL && result.cannotRun()) {
+      return OperationResult.failed(result.exitCode(), result.status(), Holder.CANNOT_STOP);
+    }
+    return request.meta().containsKey(OperationRequest.RELEASED) && !result.showsActive()
+        ? OperationResult.done(ExitCode.NOT_RUNNING)
         : result;
   }
 
-  private static boolean neverRan(OperationResult result) {
-    return result.status() == ExecutionStatus.NOT_INSTALLED;
+  private Hold holdOf(OperationRequest request) {
+    HeldResource known = held.get(request.resource());
+    return known == null ? null : known.hold();
   }
 
-  /** Updates the record of started resources with an operation's result. */
-  void recordResult(OperationRequest request, OperationResult result) {
-    boolean done = result.status() == ExecutionStatus.DONE;
-    boolean ok = done && result.exitCode() == ExitCode.OK;
-    switch (request.type()) {
-      case START, MIGRATE_FROM -> {
-        if (firstStarts.remove(request.resource()) && neverRan(result)) {
-          forget(request.resource());
-        }
-      }
-      case STOP -> {
-        if (ok) {
-          forget(request.resource());
-        }
-      }
-      case RELOAD, RELOAD_AGENT -> {
-        if (ok) {
-          keep(request);
-        }
-      }
-      case MONITOR -> {
-        if (request.probes() && result.exitCode() == ExitCode.NOT_RUNNING) {
-          forget(request.resource());
-        } else if (isActive(result) && !started.containsKey(request.resource())) {
-          keep(request); // The resource was started outside this runner.
-        }
-      }
-      default -> {}
-    }
-    if (request.is(Task.STOP) || request.probes()) {
-      boolean absent = request.probes() ? isAbsent(result) : ok || neverRan(result);
-      if (absent || started.containsKey(request.resource())) {
-        suspected.remove(request.resource());
-      } else {
-        suspected.put(request.resource(), request);
-      }
-    }
+  private HeldResource entry(Hold hold, OperationRequest request, boolean redefines) {
+    HeldResource known = held.get(request.resource());
+    return new HeldResource(
+        hold, known != null && known.wasStarted() && !redefines ? known.origin() : request);
   }
 
-  /** Returns whether a probe found the resource active, whether healthy or not. */
-  static boolean isActive(OperationResult result) {
-    return result.status() == ExecutionStatus.DONE && ExitCode.isActive(result.exitCode());
-  }
-
-  /** Returns whether a probe found the resource stopped or its agent not installed. */
-  static boolean isAbsent(OperationResult result) {
-    return result.exitCode() == ExitCode.NOT_RUNNING || result.exitCode() == ExitCode.NOT_INSTALLED;
-  }
-
-  private void keep(OperationRequest request) {
-    started.put(request.resource(), request);
-    store.keep(request);
-  }
-
-  private void forget(String resource) {
-    if (started.remove(resource) != null) {
-      store.forget(resource);
+  private void keep(HeldResource entry) {
+    try {
+      store.keep(entry);
+    } catch (IOException e) {
+      LOG.warn("Cannot record the state of '{}': {}", entry.hold().resource(), e.toString());
     }
   }
 }

@@ -8,8 +8,11 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.AgentRunner;
+import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,17 +35,21 @@ class StartedResourcesTest {
 
   private final Map<String, Integer> failing = new HashMap<>();
   private final List<OperationFinished> reports = new ArrayList<>();
-  private final Map<String, OperationRequest> stored = new HashMap<>();
+  private final Map<String, HeldResource> stored = new HashMap<>();
+  private boolean full;
   private final StartedResourceStore store =
       new StartedResourceStore() {
         @Override
-        public List<OperationRequest> load() {
+        public List<HeldResource> load() {
           return List.copyOf(stored.values());
         }
 
         @Override
-        public void keep(OperationRequest started) {
-          stored.put(started.resource(), started);
+        public void keep(HeldResource started) throws IOException {
+          if (full) {
+            throw new IOException("No space left on device");
+          }
+          stored.put(started.hold().resource(), started);
         }
 
         @Override
@@ -221,7 +228,7 @@ class StartedResourcesTest {
   void reloadUpdatesStoredParameters() {
     dispatch("start", ADDRESS, ip(1));
     dispatch("reload-agent", ADDRESS, ip(2));
-    assertEquals(ip(2), stored.get("vip").parameters());
+    assertEquals(ip(2), stored.get("vip").origin().parameters());
   }
 
   @Test
@@ -264,10 +271,8 @@ class StartedResourcesTest {
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
     assertEquals(ExitCode.NOT_INSTALLED, dispatch("start", ADDRESS, ip(1)).result().exitCode());
     assertEquals(ExitCode.OK, dispatch("stop", ADDRESS, ip(1)).result().exitCode());
-    stored.put(
-        "vip",
-        // Simulate a start by a previous run of the service.
-        dispatch("start", ADDRESS, ip(1)).request());
+    runner = service();
+    dispatch("start", ADDRESS, ip(1));
     runner =
         new OperationRunner(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
@@ -275,5 +280,25 @@ class StartedResourcesTest {
         ExitCode.NOT_INSTALLED,
         dispatch("stop", ADDRESS, ip(1)).result().exitCode(),
         "a running resource is not stopped when its agent is removed");
+  }
+
+  @Test
+  void startFailsIfItCannotBeRecorded() {
+    full = true;
+    assertEquals(ExitCode.ERROR, dispatch("start", ADDRESS, ip(1)).result().exitCode());
+    assertEquals(Set.of(), up);
+    assertEquals(ExitCode.OK, dispatch("stop", ADDRESS, ip(1)).result().exitCode());
+  }
+
+  @Test
+  void recordsRoleAndFailedProbe() {
+    failing.put("monitor", ExitCode.ERROR);
+    dispatch("monitor", ADDRESS, ip(1));
+    assertEquals(Hold.State.SUSPECTED, stored.get("vip").hold().state());
+    dispatch("stop", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("promote", ADDRESS, ip(1));
+    assertEquals(
+        new Hold("vip", ADDRESS, true, Hold.State.CONFIRMED, null, null), stored.get("vip").hold());
   }
 }

@@ -14,11 +14,11 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.NearMissSummary;
@@ -38,12 +38,12 @@ import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
-import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
 import io.rulemaker.membership.WitnessMessage;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -59,7 +59,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Verifies that messages survive a round trip and stay compatible across versions. */
 class WireFormatTest {
   private static final List<Hold> HOLDS =
-      List.of(new Hold("db", AgentId.parse("ocf:heartbeat:Dummy"), true, true, "web1", null));
+      List.of(
+          new Hold(
+              "db",
+              AgentId.parse("ocf:heartbeat:Dummy"),
+              true,
+              Hold.State.CONFIRMED,
+              "web1",
+              null));
 
   private static final TransitionKey KEY = new TransitionKey(3, 17, 7, "u-u-i-d");
   private static final OperationRequest REQUEST =
@@ -127,6 +134,7 @@ class WireFormatTest {
         new Command.Dampen(new Event.AttributeChanged("web1", "pingd", "0"), 5000),
         new Command.FenceNow("web1", "off"),
         new Command.ConfirmDown("web1"),
+        new Command.ReleaseResource("db", "web1"),
         new Command.ClearFencingHistory("web1"),
         new Command.AddMembers(
             List.of(new Command.MemberAddress("web4", List.of("10.0.0.4:7800")))),

@@ -45,6 +45,7 @@ class JsonOutputTest {
       """
       resource (where|start|stop|manage|unmanage|restart|clear|refresh|move|ban) = web
       resource (param|meta) = db a=1
+      resource release = db n2 --force
       node (standby|online|maintenance|ready)|fence node = n2
       node attribute = n2 a=1
       fence confirm = n4 --force

@@ -3,6 +3,7 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
@@ -180,6 +181,20 @@ public final class ResourceChanges {
   /** Like {@link #cleanup}, but clears the whole operation history, which triggers new probes. */
   public static Change refresh(String id, String node) {
     return clearHistory(id, node, false, null);
+  }
+
+  /** Confirms that an instance is stopped on a node that blocks it. Requires the force option. */
+  public static Change release(String id, String node) {
+    return context -> {
+      if (!context.options().force()) {
+        throw UNCONFIRMED.exception(
+            "If %s is still running on %s, this causes a split brain and can lose data. Verify that"
+                + " it is stopped, then confirm with --force.",
+            id, node);
+      }
+      context.submit(
+          new Command.ReleaseResource(id, node), "Confirmed that " + id + " is stopped on " + node);
+    };
   }
 
   private static Change clearHistory(

@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -256,7 +257,7 @@ public sealed interface Event extends Message {
   /**
    * The nodes that the exclusion check reports as possible holders of resources have changed.
    *
-   * @param unblocked whether an action that the check refused is safe now
+   * @param unblocked whether a holder that prevented an action was released
    */
   record HoldersChanged(List<Holder> holders, boolean unblocked) implements Event {
     public HoldersChanged {

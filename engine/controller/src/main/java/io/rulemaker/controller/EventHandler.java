@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.scheduler.config.ExecutorNodes;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Map;
 

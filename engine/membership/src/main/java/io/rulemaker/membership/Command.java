@@ -77,7 +77,7 @@ public sealed interface Command extends Message {
    *     unknown. The leader compares this time too, because an isolated member may have written a
    *     different configuration with the same version number.
    * @param forced whether the change overrides the validation of the admin API. The cluster's own
-   *     checks still apply.
+   *     checks still apply, except the one for deletions during a live migration.
    * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
    */
   record ChangeConfiguration(
@@ -283,6 +283,14 @@ public sealed interface Command extends Message {
    */
   record ConfirmDown(String node) implements Command {
     public ConfirmDown {
+      Require.name(node, "node");
+    }
+  }
+
+  /** Confirms manually that an instance is stopped on a node that is reported as its holder. */
+  record ReleaseResource(String resource, String node) implements Command {
+    public ReleaseResource {
+      Require.name(resource, "resource");
       Require.name(node, "node");
     }
   }

@@ -4,8 +4,8 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.rules.PolicySource;
 import java.util.Collections;
 import java.util.List;
@@ -90,7 +90,7 @@ public sealed interface MemberInput {
    * An earlier service instance started resources on this node, and did not stop them. This input
    * must precede all messages.
    */
-  record ResourcesInherited(List<OperationRequest> started) implements MemberInput {}
+  record ResourcesInherited(List<HeldResource> started) implements MemberInput {}
 
   /** The operation runner or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {

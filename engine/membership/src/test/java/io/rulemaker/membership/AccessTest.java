@@ -161,6 +161,7 @@ class AccessTest {
     commands.put("leave: ", new Command.SubmitEvent(new Event.ShutdownRequested("c")));
     commands.put("fence: ", new Command.FenceNow("c", "off"));
     commands.put("confirm: ", new Command.ConfirmDown("c"));
+    commands.put("release: ", new Command.ReleaseResource("db", "c"));
     commands.put("clear the fencing history: ", new Command.ClearFencingHistory(null));
     commands.put(
         "report a failure: ", new Command.SubmitEvent(new Event.FailureReported("db", "a")));

@@ -11,6 +11,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;

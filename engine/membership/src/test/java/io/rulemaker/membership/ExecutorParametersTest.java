@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.StatusDocument;
@@ -267,7 +268,7 @@ class ExecutorParametersTest {
     AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
     Map<String, String> meta = Map.of("migrate_target", "x");
 
-    guard.admit("x", "x1", 0, List.of(new Hold("db", agent, false, false, "x", null)));
+    guard.admit("x", "x1", 0, List.of(new Hold("db", agent, false, Hold.State.STARTED, "x", null)));
 
     assertFalse(guard.isArriving("x", "db"));
     assertEquals(

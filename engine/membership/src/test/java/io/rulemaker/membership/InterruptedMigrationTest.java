@@ -9,11 +9,11 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,7 +67,8 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
             .findFirst()
             .orElseThrow();
 
-    assertEquals(Set.of(Holder.connected("c", "db")), next.obstacles("b", start, true));
+    assertEquals(
+        Set.of(Holder.connected("c", "db")), next.obstacles("b", start, true, node -> false));
     assertRunsOn("c");
     assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
   }
@@ -99,7 +100,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertRunsOn("c");
   }
 
-  private static Command changeTo(String configuration) {
+  private static Command.ChangeConfiguration changeTo(String configuration) {
     return new Command.ChangeConfiguration(
         null, parse(configuration).child("configuration"), "t", "test");
   }
@@ -220,6 +221,21 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     configure("");
 
     assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void targetOfResourceWhoseDeletionWasForcedCanBeReleased() {
+    start(migratableOn("a") + NO_PROBES);
+    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
+    configure(migratableOn("c") + NO_PROBES);
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(changeTo("").withForced(true)));
+    cluster.machine("a").powerOff();
+    cluster.run(60_000);
+    assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
+
+    ask(new Command.ReleaseResource("db", "c"));
+
     assertEquals(Set.of(), reportedHolders());
   }
 }

@@ -8,7 +8,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;

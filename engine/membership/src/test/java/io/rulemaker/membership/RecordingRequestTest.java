@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.fencing.sbd.SbdReport;
@@ -212,10 +213,13 @@ public final class NodeService {
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
       this.tools = toolServer(gate, commands);
-      StartedResourceStore started = new StartedFiles(config.runtimePath("started"), config.node());
+      StartedResourceStore started = new StartedFiles(config.runtimePath("started"));
       restartGuard.admit(
           executor ? () -> ExecutorNode.usesStorageFencing(document) : current::usesStorageFencing,
-          started.load());
+          started.load().stream()
+              .filter(HeldResource::wasStarted)
+              .map(HeldResource::origin)
+              .toList());
       loop.offer(new MemberInput.ResourcesInherited(started.load()));
       this.worker =
           new LocalWorker(

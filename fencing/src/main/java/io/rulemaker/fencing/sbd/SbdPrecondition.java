@@ -4,12 +4,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.fencing.FenceDevice;
 import io.rulemaker.fencing.FencingPrecondition;
 import io.rulemaker.fencing.sbd.SbdReport.Unprotected;
 import io.rulemaker.fencing.sbd.SbdReport.Watching;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
 import java.util.List;
 import java.util.Optional;

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Simulates the resource agents of one machine, including their latency, failures and hangs. A
@@ -77,8 +78,9 @@ public final class SimulatedAgents implements AgentRunner {
     boolean hangs = random.permille(cluster.faultRates().hangs);
     boolean fails = !hangs && random.permille(cluster.faultRates().failures);
 
-    // Even a failed operation may take effect.
-    boolean takesEffect = !hangs && !fails || random.percent(50);
+    // Even a failed operation may take effect, unless its agent could not run.
+    OperationResult failure = fails ? randomFailure(request) : null;
+    boolean takesEffect = !hangs && !fails || (hangs || !failure.cannotRun()) && random.percent(50);
     boolean appliesAtStart = entersState(request) || request.is(Task.MONITOR) && random.percent(50);
     OperationResult fault = takesEffect ? cluster.actualState().fault(request) : null;
     OperationResult early =
@@ -100,8 +102,8 @@ public final class SimulatedAgents implements AgentRunner {
           operationsInProgress -= counted;
           OperationResult done =
               takesEffect && early == null ? cluster.actualState().perform(request) : early;
-          OperationResult result = result(request, done, hung, fails).after(durationMs);
-          updatePromotionScore(request, result.exitCode());
+          OperationResult result = result(request, done, hung, failure).after(durationMs);
+          updatePromotionScore(request, ExitCode.withoutDegradation(result.exitCode()));
           cluster.notifyWatchers(watcher -> watcher.ended(machine.name(), request, result));
           waiting.remove(request.resource()).forEach(Runnable::run);
           whenDone.accept(result);
@@ -143,12 +145,26 @@ public final class SimulatedAgents implements AgentRunner {
   }
 
   private static OperationResult result(
-      OperationRequest request, OperationResult done, boolean hangs, boolean fails) {
+      OperationRequest request, OperationResult done, boolean hangs, OperationResult failure) {
     if (hangs) {
       return ActualState.timedOut(request);
     }
-    return fails
-        ? OperationResult.failed(ExitCode.ERROR, ExecutionStatus.DONE, "injected fault")
-        : done;
+    return failure == null ? done : failure;
+  }
+
+  /** Returns any exit code that does not misstate whether, and in which role, the service runs. */
+  private OperationResult randomFailure(OperationRequest request) {
+    List<Integer> codes = new ArrayList<>();
+    IntStream.rangeClosed(ExitCode.ERROR, ExitCode.NOT_CONFIGURED).forEach(codes::add);
+    ActualState.Service service = cluster.actualState().service(request.node(), request.resource());
+    if (!request.is(Task.MONITOR)) {
+      codes.add(ExitCode.NOT_RUNNING);
+    } else if (service != null && service.healthy()) {
+      codes.addAll(
+          service.promoted()
+              ? List.of(ExitCode.FAILED_PROMOTED, ExitCode.DEGRADED_PROMOTED)
+              : List.of(ExitCode.DEGRADED));
+    }
+    return OperationResult.failed(random.pick(codes), ExecutionStatus.DONE, "injected fault");
   }
 }

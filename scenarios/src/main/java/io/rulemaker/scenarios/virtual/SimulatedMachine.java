@@ -5,8 +5,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.MemberDocument;
-import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
@@ -49,7 +49,7 @@ public final class SimulatedMachine {
   /** The member list in this machine's node file. */
   private QuorumCounter.Settings quorum;
 
-  private final Map<String, OperationRequest> started = new TreeMap<>();
+  private final Map<String, HeldResource> started = new TreeMap<>();
   private SimulatedAgents agents;
   private SimulatedService service;
   private final List<Runnable> deferredTasks = new ArrayList<>();
@@ -147,13 +147,13 @@ public final class SimulatedMachine {
   StartedResourceStore started() {
     return new StartedResourceStore() {
       @Override
-      public List<OperationRequest> load() {
+      public List<HeldResource> load() {
         return List.copyOf(started.values());
       }
 
       @Override
-      public void keep(OperationRequest request) {
-        started.put(request.resource(), request);
+      public void keep(HeldResource entry) {
+        started.put(entry.hold().resource(), entry);
       }
 
       @Override

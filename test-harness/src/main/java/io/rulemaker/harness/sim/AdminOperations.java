@@ -114,6 +114,9 @@ final class AdminOperations {
           "FencingChanges.confirmDown",
           t -> t.isOutdatedPeer() ? null : FencingChanges.confirmDown(t.node()));
 
+  /** Only {@link RemedyDrill} releases a resource, after it has stopped it. */
+  static final AdminOperation RELEASE = followUp("ResourceChanges.release", t -> null);
+
   private static final AdminOperation UNDO =
       define("ConfigurationChanges.undo", 2, t -> ConfigurationChanges.undo(null));
   static final AdminOperation RESTORE =

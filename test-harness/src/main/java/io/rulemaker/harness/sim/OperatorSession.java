@@ -50,10 +50,10 @@ import java.util.stream.LongStream;
  */
 final class OperatorSession {
   private static final int MAX_PROCEDURES = 5;
-  private static final Caller CALLER = new Caller("operator", Caller.Role.OPERATOR);
+  static final Caller CALLER = new Caller("operator", Caller.Role.OPERATOR);
 
   /** The cluster must stay safe even if the operator overrides every warning. */
-  private static final ChangeOptions FORCED = ChangeOptions.DEFAULT.withForce(true);
+  static final ChangeOptions FORCED = ChangeOptions.DEFAULT.withForce(true);
 
   private static final ChangeOptions TENTATIVE =
       new ChangeOptions(false, true, false, 600, 600_000);

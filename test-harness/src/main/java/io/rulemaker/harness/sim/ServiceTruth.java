@@ -98,7 +98,7 @@ final class ServiceTruth implements Watcher {
     // failure, or by a monitor whose result is ignored because it was canceled.
     boolean passed =
         request.recurring()
-            ? !request.isUnexpectedExitCode(result.exitCode())
+            ? !request.isUnexpectedExitCode(ExitCode.withoutDegradation(result.exitCode()))
             : REPORTS_ACTIVE.contains(request.type())
                 && isActive(result)
                 && !isUp(name(request), node);
@@ -128,7 +128,7 @@ final class ServiceTruth implements Watcher {
   }
 
   private static boolean isActive(OperationResult result) {
-    return result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.PROMOTED;
+    return ExitCode.isHealthy(result.exitCode());
   }
 
   /** Returns the service of a request. The instances of a globally unique clone are one service. */

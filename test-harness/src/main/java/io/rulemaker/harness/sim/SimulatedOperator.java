@@ -15,6 +15,8 @@ import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.TraceFormatter;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,7 @@ final class SimulatedOperator {
     }
   }
 
-  private interface Change {
+  interface Change {
     void make(ConfigurationEdit edit) throws EditException;
   }
 
@@ -277,6 +279,22 @@ final class SimulatedOperator {
    */
   void cleanUp(boolean failuresOnly) {
     injectEvent(new Event.HistoryCleared(null, null, failuresOnly));
+  }
+
+  /** Follows the status's advice to release the instances that are verifiably stopped. */
+  void releaseStoppedInstances() {
+    queryState(
+        state -> {
+          for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
+            if (holder.remedies().get(0) == Remedy.RELEASE
+                && cluster.actualState().service(holder.node(), holder.resource()) == null) {
+              ask(
+                  "release " + holder,
+                  new Command.ReleaseResource(holder.resource(), holder.node()),
+                  reply -> {});
+            }
+          }
+        });
   }
 
   /** Requests a graceful shutdown of a node. */

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -38,6 +39,7 @@ public final class SimulationRun {
   private static final long MIGRATION_SALT = 0x316a;
   private static final long SESSION_SALT = 0x09e4;
   private static final long OUTAGE_SALT = 0xb40c;
+  private static final long REMEDY_SALT = 0x4e3ed;
 
   private final long seed;
   private final List<String> nodes;
@@ -53,6 +55,7 @@ public final class SimulationRun {
   private final OperatorSession session;
   private final MembershipChanger membership;
   private final DiskLossFaults diskLosses;
+  private final RemedyDrill remedies;
 
   private SimulationRun(
       long seed, ClusterShape shape, boolean checkReports, Consumer<String> trace) {
@@ -127,6 +130,7 @@ public final class SimulationRun {
         new OperatorSession(
             cluster, operator, randomFaults, new RandomChoices(seed ^ SESSION_SALT));
     this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERSHIP_SALT));
+    this.remedies = new RemedyDrill(cluster, operator, new RandomChoices(seed ^ REMEDY_SALT));
     this.diskLosses =
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SALT));
   }
@@ -170,7 +174,9 @@ public final class SimulationRun {
     prepare.accept(run.cluster);
     run.session.focusOn(preferred);
     run.simulate();
-    return run.session.accepted();
+    Set<String> accepted = new TreeSet<>(run.session.accepted());
+    accepted.addAll(run.remedies.accepted());
+    return accepted;
   }
 
   /** Configures a new cluster. The simulated network may lose the request or its response. */
@@ -228,6 +234,10 @@ public final class SimulationRun {
     awaitConvergence("after the faults ended");
     tickets.check();
     downtime.inspect();
+    if (remedies.maybeRun()) {
+      intervene();
+      awaitConvergence("after the remedy drill");
+    }
     new BackupRestoreDrill(
             cluster, operator, safety, new RandomChoices(~seed ^ DISK_SALT), this::awaitConvergence)
         .maybeRun();
@@ -270,6 +280,7 @@ public final class SimulationRun {
     diskLosses.recoverIfStuck();
     operator.reenableAllResources();
     operator.cleanUp(true);
+    operator.releaseStoppedInstances();
   }
 
   private String summary() {

@@ -77,6 +77,22 @@ public final class ResourceRequests extends ClusterChangeCommand {
     session.apply(ResourceChanges.refresh(scope.id, scope.node()));
   }
 
+  @Command(
+      name = "release",
+      description = {
+        "Confirm that a resource is stopped on a node that blocks it.",
+        "Verify this first: if it is still running there, this causes a split brain."
+      })
+  static void release(
+      @Mixin MutatingSession session,
+      @Parameters(paramLabel = "RESOURCE", description = "ID in the warning of 'status'.")
+          String id,
+      @Parameters(paramLabel = "NODE", description = "Node that blocks the resource.") String node,
+      @Option(names = "--force", description = "Acknowledge that you have checked (required).")
+          boolean force) {
+    session.apply(ResourceChanges.release(id, node), session.options().withForce(force));
+  }
+
   static final class Resources {
     @Parameters(
         arity = "1..*",

@@ -12,10 +12,13 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Simulates commands on a copy of the member's state. Only read-only requests reach the member, so
@@ -93,7 +96,11 @@ final class Preview implements LiveConnection {
         && !state.members().contains(removal.node())) {
       return new Reply.Done(""); // Nothing to simulate: a disconnected member runs no resources.
     }
-    events.add(event(command));
+    Event event = event(command);
+    events.add(event);
+    if (event instanceof Event.FencingFinished fencing && fencing.confirmsTargetDown()) {
+      events.add(released(holder -> holder.node().equals(fencing.request().target())));
+    }
     return new Reply.Done("");
   }
 
@@ -111,10 +118,18 @@ final class Preview implements LiveConnection {
       return fenced(fence.node(), fence.action());
     } else if (command instanceof Command.ConfirmDown confirmation) {
       return fenced(confirmation.node(), "off");
+    } else if (command instanceof Command.ReleaseResource release) {
+      return released(holder -> holder.is(release.node(), release.resource()));
     } else if (command instanceof Command.RemoveMember removal) {
       return new Event.ShutdownRequested(removal.node());
     }
     throw INVALID_ARGUMENT.exception("This operation does not support a dry run.");
+  }
+
+  private Event released(Predicate<Holder> selected) {
+    Set<Holder> holders = Holder.read(state.cib(), Holder.REPORTED);
+    boolean unblocked = holders.removeIf(selected);
+    return new Event.HoldersChanged(List.copyOf(holders), unblocked);
   }
 
   private static Event fenced(String node, String action) {

@@ -1,12 +1,12 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.PrivateAttributes;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;

@@ -55,6 +55,7 @@ final class ScoreSources {
           Map.entry("hard-error", "cannot run on this node: the agent reported a hard error"),
           Map.entry("fatal-error", "cannot run on any node: the agent reported a fatal error"),
           Map.entry("masked-probe-failure", "cannot run on this node: its probe failed"),
+          Map.entry("possible-holder", "another node may still be running it"),
           Map.entry("__removed_do_not_run__", "was removed from the configuration"),
           Map.entry("not_managed_default", "is unmanaged and stays on its current node"),
           Map.entry("target-role", "is disabled (target-role)"));

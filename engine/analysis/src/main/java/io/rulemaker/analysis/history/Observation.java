@@ -28,8 +28,8 @@ record Observation(State service, State promoted) {
   }
 
   private static final Observation NOTHING = new Observation(null, null);
-  private static final Observation UNKNOWN = new Observation(State.UNKNOWN, State.UNKNOWN);
-  private static final Observation STOPPED = new Observation(State.STOPPED, State.STOPPED);
+  static final Observation UNKNOWN = new Observation(State.UNKNOWN, State.UNKNOWN);
+  static final Observation STOPPED = new Observation(State.STOPPED, State.STOPPED);
   private static final Observation STARTED = new Observation(State.RUNNING, State.STOPPED);
   private static final Observation PROMOTED = new Observation(State.RUNNING, State.RUNNING);
 

@@ -9,9 +9,10 @@ import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -42,6 +43,7 @@ final class ServiceTracker {
   /** When the last gap in the recording ended. */
   private long gapEndMs;
 
+  private List<Holder> doubtful = List.of();
   private boolean quorate = true;
   private boolean fencingEnabled = true;
 
@@ -87,9 +89,12 @@ final class ServiceTracker {
       }
       if (holder.contact() == Holder.Contact.LOST) {
         absences.put(holder.node(), new Absence(Cause.LOST, sinceMs, untilMs));
+      } else if (holder.contact() == Holder.Contact.LEFT) {
+        absences.put(holder.node(), new Absence(Cause.LEFT, sinceMs, untilMs));
       }
     }
     holdersChanged(node -> !unreported.contains(node), holders, untilMs);
+    holdersReported(holders, untilMs);
   }
 
   /**
@@ -111,6 +116,25 @@ final class ServiceTracker {
     states.activeOn(complete).stream()
         .filter(instance -> !held.contains(instance))
         .forEach(instance -> states.stopped(instance, atMs, atMs));
+  }
+
+  /** Interprets a result. An agent that cannot run shows nothing about a doubtful instance. */
+  Observation observe(OperationRequest request, OperationResult result) {
+    if (request.probes() && result.cannotRun()) {
+      return doubtful.stream().anyMatch(holder -> holder.is(request.node(), request.resource()))
+          ? Observation.UNKNOWN
+          : Observation.STOPPED;
+    }
+    return Observation.of(request.type(), request.recurring(), result.status(), result.exitCode());
+  }
+
+  /** Records the reported holders. The nodes that have shut down hold nothing else. */
+  void holdersReported(List<Holder> reported, long atMs) {
+    doubtful = reported.stream().filter(each -> each.contact() == Holder.Contact.DOUBTFUL).toList();
+    holdersChanged(
+        node -> absences.containsKey(node) && absences.get(node).cause() == Cause.LEFT,
+        reported.stream().filter(holder -> holder.contact() == Holder.Contact.LEFT).toList(),
+        atMs);
   }
 
   /** Records whether the leader has quorum. If not, executors may follow another leader. */

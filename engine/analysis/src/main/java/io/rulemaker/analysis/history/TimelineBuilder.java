@@ -261,6 +261,8 @@ public final class TimelineBuilder {
       operation(atMs, end.request(), end.result());
     } else if (event instanceof Event.FencingFinished end) {
       fencingFinished(atMs, end);
+    } else if (event instanceof Event.HoldersChanged change) {
+      services.holdersReported(change.holders(), atMs);
     }
   }
 
@@ -318,8 +320,7 @@ public final class TimelineBuilder {
     // A result is delayed if there is no leader or if the leader is computing a decision.
     long endedMs = result.endedMs() == 0 ? atMs : Math.min(atMs, result.endedMs());
     long beganMs = endedMs - result.execTimeMs();
-    Observation seen =
-        Observation.of(request.type(), request.recurring(), result.status(), result.exitCode());
+    Observation seen = services.observe(request, result);
     String failure = failure(request, result);
     boolean failed;
     if (request.is(Task.MONITOR)) {

@@ -1,7 +1,7 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Holder;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;

@@ -36,6 +36,12 @@ public record OperationRequest(
   /** The default operation timeout in ms (L-24). */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
+  /** Marks the probe of an instance that an operator has confirmed to be stopped. */
+  public static final String RELEASED = "resource_released";
+
+  /** Marks the probe of an instance whose ID is in neither the configuration nor the history. */
+  public static final String FORGOTTEN = "resource_forgotten";
+
   private static final String LONGEST_TIMEOUT = "longest_timeout";
 
   private static final String DELETED = "resource_deleted";
@@ -45,8 +51,9 @@ public record OperationRequest(
   public static final Set<String> OPERATION_PARAMETERS =
       Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
 
-  /** The meta-attributes that repeat a field of this record. */
-  private static final Set<String> DERIVED_META = Set.of("name", "interval", "timeout");
+  /** The meta-attributes that apply to one operation only. */
+  private static final Set<String> OPERATION_META =
+      Set.of("name", "interval", "timeout", RELEASED, FORGOTTEN);
 
   /** Returns whether the exit code differs from the one expected for this operation. */
   public boolean isUnexpectedExitCode(int exitCode) {
@@ -113,7 +120,7 @@ public record OperationRequest(
     return meta.containsKey(DELETED) || withholdsParameters();
   }
 
-  private OperationRequest withMeta(String name, String value) {
+  public OperationRequest withMeta(String name, String value) {
     Map<String, String> extended = new TreeMap<>(meta);
     extended.put(name, value);
     return with(agent, parameters, extended);
@@ -127,7 +134,7 @@ public record OperationRequest(
   public OperationRequest withTask(String other) {
     long ms = Math.max(timeoutMs, Integers.parse(meta.get(LONGEST_TIMEOUT), 0));
     Map<String, String> kept = new TreeMap<>(meta);
-    kept.keySet().removeAll(DERIVED_META);
+    kept.keySet().removeAll(OPERATION_META);
     return new OperationRequest(resource, agent, other, 0, node, parameters, kept, ms, 0);
   }
 

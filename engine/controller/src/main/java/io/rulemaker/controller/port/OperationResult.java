@@ -80,6 +80,16 @@ public record OperationResult(
     return exitReason.equals(NOT_RUN_YET);
   }
 
+  /** Returns whether this result of a monitor shows an active instance, healthy or not. */
+  public boolean showsActive() {
+    return status == ExecutionStatus.DONE && ExitCode.isActive(exitCode);
+  }
+
+  /** Returns whether the agent could not run on its node, and so did not examine the instance. */
+  public boolean cannotRun() {
+    return exitCode == ExitCode.NOT_INSTALLED || exitCode == ExitCode.INVALID_PARAMETER;
+  }
+
   /** Returns whether the action was never delivered to a node. */
   public boolean wasUndelivered() {
     return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;

@@ -1,14 +1,14 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.membership.Hold;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,8 +19,9 @@ import java.util.TreeMap;
  * The resource instances that may be active on one node. An instance is held from the moment that
  * an action may activate it until an agent reports that it has stopped.
  *
- * <p>Each node maintains its own holdings and sends them to every new leader, which continues its
- * copy with the actions that it dispatches and the results that it receives.
+ * <p>Each node begins with its durable record ({@link HeldResource}), adds its queued actions, and
+ * sends its holdings to every new leader, which continues its copy with the actions that it
+ * dispatches and the results that it receives.
  */
 public final class Holdings {
   /** What the finished actions have left active, by instance ID. */
@@ -44,19 +45,17 @@ public final class Holdings {
     return !request.agent().isFenceDevice();
   }
 
-  /** Adds the resources that an earlier service instance started, in an unknown role. */
-  public void inherit(Collection<OperationRequest> started) {
-    for (OperationRequest each : started) {
-      if (concernsService(each)) {
-        add(Hold.possible(each.resource(), each.agent(), each.meta().containsKey("promoted_max")));
-      }
-    }
+  /** Adds the record that an earlier service instance left. */
+  public void inherit(Collection<HeldResource> recorded) {
+    recorded.stream()
+        .filter(each -> concernsService(each.origin()))
+        .forEach(each -> add(each.hold()));
   }
 
   /** Adds a hold, without weakening an existing one. */
   public void add(Hold hold) {
     if (hold.action() == null) {
-      held.merge(hold.resource(), hold, Holdings::union);
+      held.merge(hold.resource(), hold, (older, newer) -> newer.mergedWith(older));
     } else {
       unfinished
           .computeIfAbsent(hold.resource(), id -> new ArrayList<>())
@@ -64,14 +63,9 @@ public final class Holdings {
     }
   }
 
-  private static Hold union(Hold older, Hold newer) {
-    return new Hold(
-        newer.resource(),
-        newer.agent(),
-        older.promoted() || newer.promoted(),
-        older.confirmed() || newer.confirmed(),
-        newer.migrationTarget(),
-        null);
+  /** Returns what the finished actions have left active of an instance; null if nothing. */
+  public Hold get(String instance) {
+    return held.get(instance);
   }
 
   /** Records an action before its agent can run. */
@@ -79,7 +73,7 @@ public final class Holdings {
     OperationRequest request = action.request();
     String key = action.key().toString();
     if (concernsService(request) && request.type().isActivating()) {
-      add(effectOf(request, false, key));
+      add(Hold.of(request, key));
     } else if (unfinished.containsKey(request.resource()) && mayRelease(request)) {
       unfinished.get(request.resource()).add(new Unfinished(key, null));
     }
@@ -89,18 +83,13 @@ public final class Holdings {
     return request.is(Task.STOP) || request.is(Task.DEMOTE) || request.probes();
   }
 
-  private static Hold effectOf(OperationRequest request, boolean confirmed, String key) {
-    String target = request.is(Task.MIGRATE_TO) ? request.meta().get("migrate_target") : null;
-    return new Hold(
-        request.resource(), request.agent(), request.is(Task.PROMOTE), confirmed, target, key);
-  }
-
   /** Records a result. Results must arrive in the order in which the node reported them. */
   public void finish(OperationFinished done) {
     boolean ran = hasRun(done.result());
     dequeue(done.request().resource(), done.key().toString(), ran);
     if (ran && concernsService(done.request())) {
-      apply(done.request(), done.result());
+      held.compute(
+          done.request().resource(), (id, hold) -> Hold.after(hold, done.request(), done.result()));
     }
   }
 
@@ -140,51 +129,6 @@ public final class Holdings {
     }
     if (queue.stream().allMatch(each -> each.effect() == null)) {
       unfinished.remove(resource);
-    }
-  }
-
-  private void apply(OperationRequest request, OperationResult result) {
-    String resource = request.resource();
-    boolean succeeded = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
-    switch (request.type()) {
-      case START, PROMOTE, MIGRATE_TO, MIGRATE_FROM -> add(effectOf(request, succeeded, null));
-      case STOP -> {
-        if (succeeded) {
-          held.remove(resource);
-        } else {
-          add(Hold.possible(resource, request.agent(), false));
-        }
-      }
-      case DEMOTE -> {
-        if (succeeded && held.containsKey(resource)) {
-          held.put(resource, new Hold(resource, request.agent(), false, true, null, null));
-        }
-      }
-      case MONITOR -> applyMonitor(request, result);
-      default -> {}
-    }
-  }
-
-  /** Applies a probe, or a recurring monitor, which can add a hold but never releases one. */
-  private void applyMonitor(OperationRequest request, OperationResult result) {
-    String resource = request.resource();
-    int code = result.exitCode();
-    boolean answered = result.status() == ExecutionStatus.DONE;
-    if (answered && ExitCode.isActive(code)) {
-      if (request.probes()) {
-        held.remove(resource); // The probe has determined the role.
-      }
-      boolean promoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
-      add(new Hold(resource, request.agent(), promoted, true, null, null));
-    } else if (request.recurring()) {
-      return;
-    } else if (answered && code == ExitCode.NOT_RUNNING) {
-      held.remove(resource);
-    } else if (code == ExitCode.NOT_INSTALLED || code == ExitCode.INVALID_PARAMETER) {
-      // The resource cannot run here, which proves nothing about an instance that did run.
-      held.computeIfPresent(resource, (id, hold) -> hold.confirmed() ? hold : null);
-    } else {
-      add(Hold.possible(resource, request.agent(), true));
     }
   }
 

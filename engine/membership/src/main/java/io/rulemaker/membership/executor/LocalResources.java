@@ -1,12 +1,11 @@
 package io.rulemaker.membership.executor;
 
-import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Disk;
@@ -59,9 +58,9 @@ final class LocalResources {
   }
 
   /** Adds the resources that an earlier instance of the service started. */
-  void inherit(List<OperationRequest> started) {
+  void inherit(List<HeldResource> started) {
     holdings.inherit(started);
-    started.forEach(this::track);
+    started.forEach(each -> track(each.origin()));
   }
 
   /**
@@ -116,7 +115,7 @@ final class LocalResources {
 
   private void track(OperationRequest request) {
     String resource = request.resource();
-    if (holdOf(resource) == null) {
+    if (holdings.get(resource) == null) {
       origins.remove(resource);
       attempted.remove(resource);
     } else if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
@@ -124,14 +123,6 @@ final class LocalResources {
     } else {
       origins.putIfAbsent(resource, request);
     }
-  }
-
-  /** Returns what the finished actions have left active of an instance; null if nothing. */
-  private Hold holdOf(String resource) {
-    return holdings.of(InstanceIds.stripInstanceNumber(resource)).stream()
-        .filter(hold -> hold.resource().equals(resource) && hold.action() == null)
-        .findFirst()
-        .orElse(null);
   }
 
   /**
@@ -157,6 +148,6 @@ final class LocalResources {
 
   /** A failed probe leaves the role of any resource unknown, but only some can be demoted. */
   private boolean isPromoted(OperationRequest origin) {
-    return origin.meta().containsKey("promoted_max") && holdOf(origin.resource()).promoted();
+    return origin.meta().containsKey("promoted_max") && holdings.get(origin.resource()).promoted();
   }
 }

@@ -4,10 +4,11 @@ import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.core.LocalActions;
@@ -23,10 +24,12 @@ import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Sends the controller's actions to their nodes once the {@code RegistrationBarrier} lets them
@@ -67,7 +70,9 @@ final class ActionDispatcher {
 
   /** Dispatches an action now, or once it has passed the barrier. */
   void submit(PerformOperation action) {
-    switch (registry.barrier().check(action, isListed(action))) {
+    // Without quorum nothing can be committed, but a node is listed as long as it runs a resource.
+    boolean restarts = !term.quorate() && guard.isRestart(action.node(), action.request());
+    switch (registry.barrier().check(action, restarts || isListed(action))) {
       case DISPATCH -> send(action);
       case REJECT -> reject(action, NOT_REGISTERED);
       case DEFERRED -> {}
@@ -109,7 +114,7 @@ final class ActionDispatcher {
         "only a leader with a valid lease dispatches actions");
     Set<Holder> obstacles = obstacles(action);
     if (!obstacles.isEmpty()) {
-      out.note(Holder.describeRefusal(action.request(), obstacles));
+      out.note(describeRefusal(action.request(), obstacles));
       refused.add(action);
       results.add(action.finished(OperationResult.refused()));
       return;
@@ -140,9 +145,23 @@ final class ActionDispatcher {
 
   /** Returns the holders because of which an action is unsafe now. */
   Set<Holder> obstacles(PerformOperation action) {
-    boolean needsFencing =
-        control.controller().decision().needsFencing(action.request().resource());
-    return guard.obstacles(action.node(), action.request(), needsFencing);
+    TransitionPlan plan = control.controller().decision();
+    String resource = action.request().resource();
+    return guard.obstacles(
+        action.node(),
+        action.request(),
+        plan.needsFencing(resource),
+        node -> control.isRemote(node) && !plan.mayReceiveParameters(node, resource, false));
+  }
+
+  private static String describeRefusal(OperationRequest request, Set<Holder> holders) {
+    String nodes =
+        holders.stream()
+            .map(holder -> "%s (%s)".formatted(holder.node(), holder.contact().id()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return "refused %s of %s on %s: possibly active on %s"
+        .formatted(request.task(), request.resource(), request.node(), nodes);
   }
 
   /** Returns the refused actions. The caller removes those that are resolved or obsolete. */

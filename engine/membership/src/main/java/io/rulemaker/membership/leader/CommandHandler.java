@@ -97,6 +97,8 @@ public final class CommandHandler {
       fence(request, client);
     } else if (command instanceof Command.ConfirmDown confirmation) {
       confirm(confirmation.node(), client);
+    } else if (command instanceof Command.ReleaseResource request) {
+      client.accept(release(request));
     } else if (command instanceof Command.ClearFencingHistory request) {
       client.accept(clearFencingHistory(request.node()));
     } else if (command instanceof Command.AddMembers request) {
@@ -207,6 +209,19 @@ public final class CommandHandler {
     return result.succeeded()
         ? new Reply.Done(what + " succeeded")
         : invalid(what + " failed: " + result.reason());
+  }
+
+  private Reply release(Command.ReleaseResource request) {
+    if (!term.quorate()) {
+      return new Reply.Refused(Kind.NO_QUORUM, "a resource cannot be released without quorum");
+    }
+    if (control.controller().decision() == null
+        || !loop.holders().release(request.node(), request.resource())) {
+      String reason = "'%s' is not blocked by '%s'; see the warnings of 'rulemaker status'";
+      return invalid(reason.formatted(request.resource(), request.node()));
+    }
+    loop.submit(List.of());
+    return new Reply.Done("");
   }
 
   private void confirm(String node, Consumer<Reply> client) {

@@ -5,7 +5,7 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
-import io.rulemaker.membership.Hold;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
@@ -24,7 +24,6 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Passes events to the leader's controller, executes its effects, and resumes the work that those
@@ -90,7 +89,7 @@ public final class ControlLoop {
 
   /** Runs a controller step; the caller must publish the status and execute the effects. */
   Effects step(List<Event> events) {
-    return control.step(pause.addTo(events.stream().map(this::prepare).toList()));
+    return control.step(pause.addTo(holders.addTo(events.stream().map(this::prepare).toList())));
   }
 
   /** Applies an event to the registry just before the controller receives it. */
@@ -145,6 +144,10 @@ public final class ControlLoop {
     pause.handleTimer(name).ifPresent(this::submit);
   }
 
+  HolderResolver holders() {
+    return holders;
+  }
+
   /** Sends status changes to the followers. */
   void publish() {
     control.publish(replication.isSettled());
@@ -178,10 +181,9 @@ public final class ControlLoop {
     if (control.controller().waits()) {
       dispatcher.withdrawDeferred();
     }
-    Optional<Event> holdersChanged = holders.advance();
-    List<Event> results = new ArrayList<>(dispatcher.drainResults());
-    holdersChanged.ifPresent(results::add);
-    if (!results.isEmpty()) {
+    boolean holdersChanged = holders.advance();
+    List<Event> results = dispatcher.drainResults();
+    if (holdersChanged || !results.isEmpty()) {
       submit(results);
     }
   }

@@ -6,12 +6,11 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
-import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.membership.Hold;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
@@ -19,25 +18,31 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Resolves disagreements between the scheduler and the {@link ExclusionGuard}, so that a refusal is
- * no silent outage. It probes connected holders, fences lost ones, reports them in the status, and
- * requests a decision once a refused action is safe.
+ * Reports the holders of the {@link ExclusionGuard} that the history does not show to the scheduler
+ * and to operators. It probes connected holders, fences lost ones, and requests a decision once a
+ * holder is released.
  */
 final class HolderResolver {
   private static final String TIMER = "holders";
 
   /** How long to wait before a holder is probed or fenced again, in ms. */
   private static final long RETRY_MS = 30_000;
+
+  /** The kinds of holders that restrict a decision. */
+  private static final Set<Contact> RESTRICTING =
+      Set.of(Contact.DOUBTFUL, Contact.LOST, Contact.LEFT);
 
   private final Outbox out;
   private final Term term;
@@ -106,17 +111,60 @@ final class HolderResolver {
     return name.equals(TIMER);
   }
 
-  /** Does the work that is due, and returns the event that tells the controller of a change. */
-  Optional<Event> advance() {
+  /** Does the work that is due, and returns whether the controller must learn of a change. */
+  boolean advance() {
     if (term.guard().isLeaseInDoubt() || control.controller().decides()) {
-      return Optional.empty(); // A deferred event would be outdated when it is processed.
+      return false;
     }
     if (statusChanged && control.controller().idle()) {
       dispatcher.refused().forEach(this::resolve);
       probeOverlooked();
       statusChanged = false;
     }
-    Set<Holder> holders = guard.leftRunning();
+    return !current().equals(reported) || dispatcher.refused().stream().anyMatch(this::isSafe);
+  }
+
+  private boolean isSafe(PerformOperation action) {
+    return dispatcher.obstacles(action).isEmpty();
+  }
+
+  /** Adds any change of the holders to the events of a step, so that its decision knows them. */
+  List<Event> addTo(List<Event> events) {
+    Set<Holder> holders = current();
+    for (Event event : events) {
+      if (event instanceof Event.FencingFinished fencing
+          && control.fences()
+          && guard.contact(fencing.request().target()) == Contact.LOST) {
+        holders.add(Holder.ofAnything(fencing.request().target(), Contact.LOST));
+      }
+    }
+    boolean unblocked =
+        dispatcher.refused().removeIf(this::isSafe)
+            || events.stream().anyMatch(this::unpins)
+            || reported.stream()
+                .anyMatch(old -> RESTRICTING.contains(old.contact()) && !holders.contains(old));
+    if (!unblocked && holders.equals(reported)) {
+      return events;
+    }
+    holders.stream()
+        .filter(holder -> holder.contact() != Contact.AWAITED && !reported.contains(holder))
+        .forEach(holder -> out.note(holder.describe()));
+    reported = holders;
+    Event change = new Event.HoldersChanged(List.copyOf(holders), unblocked);
+    return Stream.concat(Stream.of(change), events.stream()).toList();
+  }
+
+  /** A resource that had to stop on its node may be one that no lost executor blocks. */
+  private boolean unpins(Event event) {
+    return event instanceof Event.OperationFinished done
+        && done.request().is(Task.STOP)
+        && done.result().exitCode() == ExitCode.OK
+        && reported.stream()
+            .anyMatch(each -> each.contact() == Contact.LOST && control.isRemote(each.node()));
+  }
+
+  private Set<Holder> current() {
+    Set<Holder> holders = new TreeSet<>();
     overlooked.keySet().removeIf(holder -> !guard.isHeld(holder));
     for (Holder holder : overlooked.keySet()) {
       // During a transition, an action for the instance may still follow.
@@ -125,31 +173,49 @@ final class HolderResolver {
       }
     }
     guard.nodes(Contact.LOST).stream()
-        .filter(this::isConsideredDown)
-        .forEach(node -> holders.add(Holder.ofAnything(node, Contact.LOST)));
-    boolean unblocked =
-        dispatcher
-            .refused()
-            .removeIf(
-                action -> {
-                  Set<Holder> obstacles = dispatcher.obstacles(action);
-                  holders.addAll(obstacles);
-                  return obstacles.isEmpty();
-                });
-    if (!unblocked && holders.equals(reported)) {
-      return Optional.empty();
+        .map(node -> Holder.ofAnything(node, Contact.LOST))
+        .filter(
+            lost -> control.fences() && (reported.contains(lost) || isConsideredDown(lost.node())))
+        .forEach(holders::add);
+    dispatcher.refused().forEach(action -> holders.addAll(dispatcher.obstacles(action)));
+    reported.stream().filter(this::isRejoining).forEach(holders::add);
+    for (Holder holder : guard.unverifiable()) {
+      holders.removeIf(other -> other.is(holder.node(), holder.resource()));
+      holders.add(holder);
     }
-    holders.stream()
-        .filter(holder -> holder.contact() != Contact.AWAITED && !reported.contains(holder))
-        .forEach(holder -> out.note(holder.describe()));
-    reported = holders;
-    return Optional.of(new Event.HoldersChanged(List.copyOf(holders), unblocked));
+    return holders;
+  }
+
+  /** The guard admits a node before the controller learns that it has joined. */
+  private boolean isRejoining(Holder holder) {
+    return holder.contact() == Contact.LEFT
+        && guard.contact(holder.node()) == Contact.ADMITTED
+        && StatusDocument.stateOf(control.cib(), holder.node())
+            .filter(state -> "member".equals(state.get("join")))
+            .isEmpty();
+  }
+
+  /**
+   * Releases a reported holder for an operator, and returns false if there is none. A connected
+   * node drops the instance from its record, unless a last probe finds it active.
+   */
+  boolean release(String node, String instance) {
+    if (reported.stream().noneMatch(holder -> holder.is(node, instance))) {
+      return false;
+    }
+    guard.release(node, instance);
+    Holder holder = Holder.connected(node, instance);
+    Hold hold = guard.holdOf(holder);
+    if (hold != null && canProbe(holder, hold)) {
+      probe(probeOf(holder, hold).withMeta(OperationRequest.RELEASED, "true"));
+    }
+    return true;
   }
 
   /** Returns whether the scheduler believes that a lost node needs no fencing. */
   private boolean isConsideredDown(String node) {
     ObservedNode seen = control.nodeNamed(node);
-    return control.fences() && seen != null && !seen.online() && !seen.unclean();
+    return seen != null && !seen.online() && !seen.unclean();
   }
 
   private void resolve(PerformOperation refused) {
@@ -181,18 +247,26 @@ final class HolderResolver {
     for (String node : guard.nodes(Contact.ADMITTED)) {
       ObservedNode seen = decision.node(node);
       for (Hold hold : seen != null && seen.online() ? guard.holds(node) : List.<Hold>of()) {
-        if (hold.action() == null && !decision.isActive(hold.resource(), seen.name())) {
+        if (hold.action() == null
+            && !decision.isActive(hold.resource(), seen.name())
+            && !(hold.state() == Hold.State.DOUBTFUL && hasHistory(node, hold.resource()))) {
           overlooked.putIfAbsent(Holder.connected(node, hold.resource()), hold);
         }
       }
     }
   }
 
+  private boolean hasHistory(String node, String instance) {
+    return StatusDocument.stateOf(control.cib(), node).stream()
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
+        .anyMatch(history -> instance.equals(history.id()) && history.child("lrm_rsc_op") != null);
+  }
+
   private void probeOverlooked() {
     overlooked.forEach(
         (holder, hold) -> {
           if (canProbe(holder, hold) && mayAttempt(holder)) {
-            probe(probeOf(holder.node(), hold.resource(), definitionOf(holder, hold)));
+            probe(probeOf(holder, hold));
           }
         });
   }
@@ -203,20 +277,17 @@ final class HolderResolver {
   }
 
   /** A node remembers the parameters of everything that it holds, except for arrivals. */
-  private OperationRequest definitionOf(Holder holder, Hold hold) {
-    return hold.agent() == null
-        ? migrations.get(holder)
-        : new OperationRequest(
-                hold.resource(),
-                hold.agent(),
-                "monitor",
-                0,
-                holder.node(),
-                Map.of(),
-                Map.of(),
-                0,
-                0)
-            .withoutDefinition();
+  private OperationRequest probeOf(Holder holder, Hold hold) {
+    String node = holder.node();
+    String id = hold.resource();
+    if (hold.agent() == null) {
+      return probeOf(node, id, migrations.get(holder));
+    }
+
+    var bare = new OperationRequest(id, hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
+    OperationRequest probe = probeOf(node, id, bare.withoutDefinition());
+    boolean configured = holder.isConfiguredIn(control.cib());
+    return configured ? probe : probe.withMeta(OperationRequest.FORGOTTEN, "true");
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.ReconnectGrace;
@@ -9,6 +8,7 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage.EventChanges;
@@ -11,6 +10,7 @@ import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.status.StatusReplica.NodeEntry;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
@@ -33,6 +32,7 @@ import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Optional;
 

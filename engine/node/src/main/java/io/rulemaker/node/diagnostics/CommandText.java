@@ -25,6 +25,8 @@ final class CommandText {
           + optional(" for client ", fence.tag());
     } else if (command instanceof Command.ConfirmDown down) {
       return "confirm that " + down.node() + " is down";
+    } else if (command instanceof Command.ReleaseResource release) {
+      return "release " + release.resource() + " on " + release.node();
     } else if (command instanceof Command.ClearFencingHistory clear) {
       return "clear the fencing history" + optional(" of ", clear.node());
     } else if (command instanceof Command.AddMembers add) {

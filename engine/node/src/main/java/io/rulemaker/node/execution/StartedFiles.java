@@ -1,12 +1,9 @@
 package io.rulemaker.node.execution;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.agents.StartedResourceStore;
-import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.common.PrivateFiles;
-import io.rulemaker.controller.Effect.PerformOperation;
-import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.transport.Envelope;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -21,17 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the start request of each resource on this machine, one file per resource. The directory
- * is on a memory file system ({@code /run}), so the files disappear on a reboot, which also stops
- * the resources. Only root can read the files, because parameters may be secret.
+ * Records what this machine may be running, one file per resource. The directory is on a memory
+ * file system ({@code /run}), so the files disappear on a reboot, which also stops the resources.
+ * Only root can read the files, because parameters may be secret.
  */
 public final class StartedFiles implements StartedResourceStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
 
+  private static final ObjectMapper JSON = WireFormat.mapperBuilder().build();
+
   private final Path directory;
-  private final String node;
-  private final WireFormat format = new WireFormat();
-  private final List<OperationRequest> inherited = new ArrayList<>();
+
+  private final List<HeldResource> inherited = new ArrayList<>();
 
   /**
    * Reads the records that an earlier process left.
@@ -39,9 +37,9 @@ public final class StartedFiles implements StartedResourceStore {
    * @throws IOException if a record is unreadable. Ignoring it would make the node appear idle,
    *     which disarms its watchdog and lets it rejoin after storage fencing.
    */
-  public StartedFiles(Path directory, String node) throws IOException {
+  public StartedFiles(Path directory) throws IOException {
     this.directory = directory;
-    this.node = node;
+
     Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
       for (Path file : files) {
@@ -51,18 +49,14 @@ public final class StartedFiles implements StartedResourceStore {
   }
 
   @Override
-  public List<OperationRequest> load() {
+  public List<HeldResource> load() {
     return List.copyOf(inherited);
   }
 
-  private OperationRequest read(Path file) throws IOException {
+  private HeldResource read(Path file) throws IOException {
     try {
-      Envelope stored = format.read(Files.readAllBytes(file)).orElse(null);
-      if (stored != null && stored.message() instanceof PerformOperation operation) {
-        return operation.request();
-      }
-      throw new IOException("it contains no start request");
-    } catch (IOException | WireFormat.WireException e) {
+      return JSON.readValue(Files.readAllBytes(file), HeldResource.class);
+    } catch (IOException e) {
       throw new IOException(
           ("Cannot read the start parameters in '%s': %s. Run the release that wrote the file,"
                   + " reboot this node, or stop that resource manually and delete the file.")
@@ -72,22 +66,9 @@ public final class StartedFiles implements StartedResourceStore {
   }
 
   @Override
-  public void keep(OperationRequest started) {
-    Path file = file(started.resource());
-    Path draft = directory.resolve("draft");
-    TransitionKey none = new TransitionKey(0, 0, ExitCode.OK, node);
-    PerformOperation operation = new PerformOperation(none, 0, node, started);
-    try {
-      Files.write(draft, format.write(new Envelope(node, 0, operation)));
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      LOG.warn(
-          "Cannot save the start parameters of '{}' to '{}'; if Rulemaker restarts, the resource"
-              + " will be stopped with its configured parameters instead: {}",
-          started.resource(),
-          file,
-          e.toString());
-    }
+  public void keep(HeldResource started) throws IOException {
+    Path draft = Files.write(directory.resolve("draft"), JSON.writeValueAsBytes(started));
+    Files.move(draft, file(started.hold().resource()), StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.fixtures.GoldenFile;
 import java.io.IOException;
@@ -24,16 +26,17 @@ class StartedFilesTest {
 
   @Test
   void reloadsOnlyResourcesThatWereStartedAndNotStopped() throws IOException {
-    StartedFiles files = new StartedFiles(directory.resolve("started"), "n1");
+    StartedFiles files = new StartedFiles(directory.resolve("started"));
     OperationRequest web =
         new OperationRequest(
             "web:0", DUMMY, "start", 0, "n1", Map.of("state", "/x"), Map.of(), 20_000, 0);
-    files.keep(web);
-    files.keep(new OperationRequest("db", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0));
+    HeldResource entry = new HeldResource(Hold.of(web, null), web);
+    files.keep(entry);
+    files.keep(new HeldResource(Hold.possible("db", DUMMY, false), web));
     files.forget("db");
     new GoldenFile("started.json")
         .assertMatches(Files.readAllBytes(directory.resolve("started/web%3A0.json")));
-    assertEquals(List.of(web), new StartedFiles(directory.resolve("started"), "n1").load());
+    assertEquals(List.of(entry), new StartedFiles(directory.resolve("started")).load());
   }
 
   /** A node that ignored the record would disarm its watchdog while the resource is running. */
@@ -42,7 +45,7 @@ class StartedFilesTest {
   void rejectsUnreadableRecord(String content) throws IOException {
     Path file = Files.writeString(directory.resolve("web.json"), content);
 
-    IOException failure = assertThrows(IOException.class, () -> new StartedFiles(directory, "n1"));
+    IOException failure = assertThrows(IOException.class, () -> new StartedFiles(directory));
 
     assertTrue(failure.getMessage().contains(file.toString()), failure.getMessage());
   }

@@ -15,8 +15,10 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Subjects;
+import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.status.HolderFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +46,9 @@ final class FencedResources {
    */
   void order(Action fencing) {
     for (AffectedResource affected : affected()) {
-      orderStarts(affected, fencing);
+      if (!isUnrelated(affected.resource, fencing.node())) {
+        orderStarts(affected, fencing);
+      }
       markStopsImplied(affected.resource, fencing);
     }
   }
@@ -70,6 +74,14 @@ final class FencedResources {
         }
       }
     }
+  }
+
+  /** Returns whether a node is an unfenced executor that cannot be running a resource (ST-28b). */
+  private boolean isUnrelated(Primitive resource, Node node) {
+    return HolderFacts.of(cluster).isUnfenced(node)
+        && ExecutorScope.excludes(cluster, resource, node)
+        && !hasPartOn(resource, node)
+        && node.active.stream().noneMatch(each -> each.seen.removed());
   }
 
   private static boolean hasPartOn(Primitive instance, Node node) {

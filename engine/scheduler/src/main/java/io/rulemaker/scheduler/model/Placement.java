@@ -18,6 +18,7 @@ public final class Placement {
   private int priority;
   private boolean exclusiveDiscovery;
   private String promotionVeto;
+  private boolean restartDeferred;
 
   /** Whether placement made the resource unmanaged, regardless of configuration and state. */
   boolean unmanaged;
@@ -145,6 +146,15 @@ public final class Placement {
 
   public void vetoPromotion(String source) {
     promotionVeto = source;
+  }
+
+  /** Returns whether a changed definition must wait, because the start would be refused. */
+  public boolean restartDeferred() {
+    return restartDeferred;
+  }
+
+  public void deferRestart() {
+    restartDeferred = true;
   }
 
   public void markUnmanaged() {

@@ -44,6 +44,7 @@ public final class NodeCriteria {
     apply(cluster, cluster.placeConclusions, applier);
     applyCustom(cluster, cluster.userConclusions, applier);
     cluster.resources.forEach(resource -> restrictExclusive(cluster, resource));
+    HolderBans.apply(cluster);
   }
 
   /** Applies the remaining conclusions of custom rules, after their location scores. */

@@ -118,6 +118,9 @@ public final class ConfigurationChanges {
       return;
     }
     boolean active = resource.seen.activeOn.contains(node);
+    if (resource.placement.restartDeferred()) {
+      return;
+    }
     if (!resource.config.agent().equals(agent)) {
       if (active) {
         replaceAgent(resource, node);

@@ -27,6 +27,7 @@ final class HistoryReader {
   private final ResourceState state;
   private final RecordedHistories recorded;
   private final IdleProbes idleProbes;
+  private final HolderFacts holders;
 
   HistoryReader(Cluster cluster) {
     this.cluster = cluster;
@@ -36,6 +37,7 @@ final class HistoryReader {
     this.replay = new OperationReplay(cluster, migrations);
     this.reactions = new FailureReactions(cluster);
     this.state = new ResourceState(cluster, reactions);
+    this.holders = HolderFacts.of(cluster);
     this.recorded = RecordedHistories.of(cluster);
     this.idleProbes =
         new IdleProbes(cluster, (resource, node) -> replay(resource, node, ONLY_IDLE_PROBE));
@@ -146,6 +148,7 @@ final class HistoryReader {
     if (node.online()) {
       addRecurringPlaceholders(resource, node, operations);
     }
+    holders.apply(history);
     state.conclude(history);
     Role requested = resource.config.requestedRole();
     if (requested != null

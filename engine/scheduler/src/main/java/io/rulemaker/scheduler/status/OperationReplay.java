@@ -30,6 +30,7 @@ final class OperationReplay {
     if (expired && handleExpired(history, outcome)) {
       return;
     }
+    history.masked = outcome.masked() ? entry : null;
     if (outcome.masked()) {
       handleMaskedProbe(history, entry);
     }

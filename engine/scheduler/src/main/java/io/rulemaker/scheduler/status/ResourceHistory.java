@@ -20,6 +20,9 @@ final class ResourceHistory {
   /** The last operation that counts as failed; null if there is none. */
   OperationEntry lastFailure;
 
+  /** The last operation, if it only showed that the agent cannot run; otherwise null. */
+  OperationEntry masked;
+
   ResourceHistory(Node node, Primitive resource) {
     this.node = node;
     this.resource = resource;

@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
@@ -34,7 +35,8 @@ final class ResultClassifier {
     ExecutionStatus executed = masked ? ExecutionStatus.DONE : entry.status();
     ExecutionStatus status =
         switch (executed) {
-          case DONE, ERROR -> result(exitCode, entry, history.resource.isManaged());
+          case DONE, ERROR ->
+              masked ? executed : result(exitCode, entry, history.resource.isManaged());
           case NO_FENCE_DEVICE, NO_SECRETS -> ExecutionStatus.HARD_ERROR;
           default -> executed;
         };
@@ -92,10 +94,12 @@ final class ResultClassifier {
 
   /**
    * Returns whether the entry is a failed probe that means "cannot run here" rather than "failed
-   * here". Always returns false for resources in bundles.
+   * here". The same applies to the stop of a doubtful instance (ST-28a). Always returns false for
+   * resources in bundles.
    */
   private static boolean isMaskable(Primitive resource, OperationEntry entry) {
-    return entry.probe()
+    return (entry.probe()
+            || (entry.is(Task.STOP) && Holder.CANNOT_STOP.equals(entry.xml().get("exit-reason"))))
         && (entry.exitCode() == ExitCode.INVALID_PARAMETER
             || entry.exitCode() == ExitCode.NOT_INSTALLED
             || entry.status() == ExecutionStatus.NOT_INSTALLED)

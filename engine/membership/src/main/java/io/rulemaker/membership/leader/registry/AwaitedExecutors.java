@@ -2,7 +2,6 @@ package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event.MembershipChanged;
-import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -11,6 +10,7 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.ExecutorNodes;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -5,12 +5,12 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
-import io.rulemaker.controller.Holder;
-import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.core.Holdings;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Enforces mutual exclusion: tracks what each node may be running, and determines whether a start,
@@ -38,6 +39,15 @@ public final class ExclusionGuard {
    * its own, so its holdings are incomplete until it reports a result for that resource.
    */
   private final Set<Holder> arrivals = new TreeSet<>();
+
+  /** The instances that may be doubtful, so that a controller step need not visit the others. */
+  private final Set<Holder> doubted = new TreeSet<>();
+
+  /**
+   * The instances that were confirmed active when their stop was dispatched, if no node has joined
+   * or been lost since. No lost node can have taken them over.
+   */
+  private final Set<Holder> restartable = new TreeSet<>();
 
   /**
    * What the leader knows about a node.
@@ -91,6 +101,7 @@ public final class ExclusionGuard {
           .forEach(hold -> arrivals.add(Holder.connected(hold.migrationTarget(), hold.resource())));
       arrivals.removeIf(this::isMigrationOver);
     }
+    holds(node).forEach(hold -> doubted.add(Holder.connected(node, hold.resource())));
   }
 
   /** Returns whether a node reports that it runs the resource and is not migrating it. */
@@ -101,7 +112,9 @@ public final class ExclusionGuard {
             holds ->
                 holds.stream()
                         .anyMatch(
-                            hold -> hold.confirmed() && hold.resource().equals(arrival.resource()))
+                            hold ->
+                                hold.state() == Hold.State.CONFIRMED
+                                    && hold.resource().equals(arrival.resource()))
                     && holds.stream().allMatch(hold -> hold.migrationTarget() == null));
   }
 
@@ -128,6 +141,14 @@ public final class ExclusionGuard {
     absent.remove(node);
   }
 
+  /** Releases an instance that a node left running, or that may have migrated to it. */
+  public void release(String node, String instance) {
+    arrivals.remove(Holder.connected(node, instance));
+    if (contact(node) == Contact.LEFT) {
+      recordLeft(node, holds(node).stream().filter(h -> !h.resource().equals(instance)).toList());
+    }
+  }
+
   /** Records that a lost executor is expected to register. */
   public void recordAwaited(String node) {
     setContact(node, Contact.AWAITED);
@@ -142,6 +163,7 @@ public final class ExclusionGuard {
 
   private void put(String node, NodeRecord known) {
     nodes.put(node, known);
+    restartable.clear();
     absent.compute(
         node, (name, old) -> known.contact() == Contact.ADMITTED ? null : known.contact());
   }
@@ -149,6 +171,12 @@ public final class ExclusionGuard {
   /** Records an action before it is sent to a node. */
   public void recordDispatch(String node, PerformOperation action) {
     if (nodes.containsKey(node)) {
+      Holder holder = Holder.connected(node, action.request().resource());
+      if (action.request().is(Task.STOP)
+          && hasState(holder, Hold.State.CONFIRMED)
+          && holdOf(holder).migrationTarget() == null) {
+        restartable.add(holder);
+      }
       nodes.get(node).holdings().begin(action);
       arrivalOf(action.request()).ifPresent(arrivals::add);
     }
@@ -162,6 +190,7 @@ public final class ExclusionGuard {
         && report.number() > known.lastReport()
         && report.event() instanceof OperationFinished done) {
       known.holdings().finish(done);
+      doubted.add(Holder.connected(node, done.request().resource()));
       if (Holdings.determinesState(done)) {
         arrivals.remove(Holder.connected(node, done.request().resource()));
       }
@@ -185,19 +214,6 @@ public final class ExclusionGuard {
     return Collections.unmodifiableSet(arrivals);
   }
 
-  /**
-   * Returns the targets of the migrations whose target is in doubt or whose source needs a stop.
-   */
-  public Set<Holder> unfinishedMigrations() {
-    Set<Holder> targets = new TreeSet<>(arrivals);
-    nodes(Contact.ADMITTED).stream()
-        .flatMap(node -> holds(node).stream())
-        .filter(hold -> hold.migrationTarget() != null)
-        .forEach(hold -> targets.add(Holder.connected(hold.migrationTarget(), hold.resource())));
-    targets.removeIf(target -> !nodes.containsKey(target.node()));
-    return targets;
-  }
-
   /** Returns whether another node may have migrated an instance to a node. */
   public boolean isArriving(String node, String resource) {
     return arrivals.contains(Holder.connected(node, resource));
@@ -209,8 +225,10 @@ public final class ExclusionGuard {
    * @param node the node that would run the action
    * @param needsFencing whether a lost node counts; false if fencing is disabled, or if the
    *     resource does not require it
+   * @param excluded selects the executors on which the configuration does not let the resource run
    */
-  public Set<Holder> obstacles(String node, OperationRequest request, boolean needsFencing) {
+  public Set<Holder> obstacles(
+      String node, OperationRequest request, boolean needsFencing, Predicate<String> excluded) {
     Set<Holder> obstacles = new TreeSet<>();
     if (!request.type().isActivating() || !Holdings.concernsService(request)) {
       return obstacles;
@@ -222,7 +240,10 @@ public final class ExclusionGuard {
     }
     absent.forEach(
         (name, contact) -> {
-          if (contact == Contact.AWAITED || (contact == Contact.LOST && needsFencing)) {
+          if (contact == Contact.AWAITED
+              || (contact == Contact.LOST
+                  && needsFencing
+                  && mayRun(name, node, request, excluded))) {
             obstacles.add(Holder.ofAnything(name, contact));
           }
         });
@@ -234,6 +255,25 @@ public final class ExclusionGuard {
     return obstacles.isEmpty() ? rivals(request, targets) : obstacles;
   }
 
+  /** Returns whether a lost node may be running the instance that a request would activate. */
+  private boolean mayRun(
+      String lost, String node, OperationRequest request, Predicate<String> excluded) {
+    String id = primitive(request);
+    boolean held = !holds(lost, id).isEmpty();
+    if (isRestart(node, request)) {
+      long holders = nodes.keySet().stream().filter(n -> !holds(n, id).isEmpty()).count();
+      return held && holders >= limit(request, "clone_max");
+    }
+    // An executor follows only a leader with quorum, so what it reported in this term is complete.
+    return held || nodes.get(lost).instance() == null || !excluded.test(lost);
+  }
+
+  /** Returns whether a request starts an instance on the node on which it was just stopped. */
+  public boolean isRestart(String node, OperationRequest request) {
+    return request.is(Task.START)
+        && restartable.contains(Holder.connected(node, request.resource()));
+  }
+
   /** Returns the other holders of a resource, if an action would exceed its instance limit. */
   private Set<Holder> rivals(OperationRequest request, List<String> targets) {
     String primitive = primitive(request);
@@ -242,16 +282,15 @@ public final class ExclusionGuard {
     nodes.forEach(
         (name, known) -> {
           if (known.contact() == Contact.LOST) {
-            return; // Otherwise the node would be an obstacle already.
+            return; // If it counted, the node would be an obstacle already.
           }
           for (Hold hold : holds(name, primitive)) {
-            boolean same = hold.resource().equals(request.resource());
-            if (same && targets.contains(name)) {
+            if (hold.resource().equals(request.resource()) && targets.contains(name)) {
               continue;
             }
-            // A resource may have been cloned or uncloned since it was started.
-            if (same || hold.resource().equals(primitive) || request.resource().equals(primitive)) {
-              sameInstance.add(new Holder(name, known.contact(), hold.resource(), false));
+            Holder rival = new Holder(name, known.contact(), hold.resource(), false);
+            if (rival.overlaps(request.resource())) {
+              sameInstance.add(rival);
             }
             if (hold.promoted()) {
               promoted.add(new Holder(name, known.contact(), hold.resource(), true));
@@ -315,7 +354,7 @@ public final class ExclusionGuard {
 
   /** Returns all holders, including the nodes that may be running anything. */
   public List<Holder> holders() {
-    Set<Holder> holders = new TreeSet<>();
+    Set<Holder> holders = unverifiable();
     nodes.keySet().forEach(node -> holders.addAll(holdersOn(node)));
     absent.forEach(
         (node, contact) -> {
@@ -340,8 +379,29 @@ public final class ExclusionGuard {
     return holders;
   }
 
-  /** Returns what nodes left running when they shut down. */
-  public Set<Holder> leftRunning() {
+  /** Returns the holders that no probe can release: doubtful ones, and those that have left. */
+  public Set<Holder> unverifiable() {
+    Set<Holder> holders = leftRunning();
+    doubted.removeIf(holder -> !hasState(holder, Hold.State.DOUBTFUL));
+    for (Holder each : doubted) {
+      holders.add(
+          new Holder(each.node(), Contact.DOUBTFUL, each.resource(), holdOf(each).promoted()));
+    }
+    return holders;
+  }
+
+  private boolean hasState(Holder holder, Hold.State state) {
+    return holdOf(holder) != null && holdOf(holder).state() == state;
+  }
+
+  /** Returns what the finished actions have left active on an admitted node; null if nothing. */
+  public Hold holdOf(Holder holder) {
+    return contact(holder.node()) == Contact.ADMITTED
+        ? nodes.get(holder.node()).holdings().get(holder.resource())
+        : null;
+  }
+
+  private Set<Holder> leftRunning() {
     Set<Holder> holders = new TreeSet<>();
     nodes(Contact.LEFT).forEach(node -> holders.addAll(holdersOn(node)));
     return holders;

@@ -1,11 +1,9 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Holder;
-import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -15,6 +13,8 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -100,13 +100,6 @@ public final class NodeRegistry {
     List<Holder> targets = new ArrayList<>(guard.arrivals());
     targets.addAll(barrier.migrationTargets());
     term.heartbeats().announceMigrationTargets(targets.stream().map(Holder::node).toList());
-  }
-
-  /** Returns the targets of deferred and unfinished live migrations. */
-  public Set<Holder> migrationTargets() {
-    Set<Holder> targets = guard.unfinishedMigrations();
-    targets.addAll(barrier.migrationTargets());
-    return targets;
   }
 
   /** Returns the holders that the CIB must currently list in {@link Holder#COMMITTED}. */

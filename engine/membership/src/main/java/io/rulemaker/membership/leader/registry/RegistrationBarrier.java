@@ -2,10 +2,10 @@ package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.PerformOperation;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

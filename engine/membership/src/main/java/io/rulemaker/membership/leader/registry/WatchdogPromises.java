@@ -1,7 +1,6 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.Timers;
@@ -14,6 +13,7 @@ import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -40,6 +40,9 @@ final class ConfigurationChange {
   /** See {@link Command.ChangeConfiguration#adminEpoch}. */
   long adminEpoch;
 
+  /** See {@link Command.ChangeConfiguration#forced}. */
+  boolean forced;
+
   /** The new policies that passed the check on all members; null before that check. */
   Element agreed;
 
@@ -75,6 +78,7 @@ final class ConfigurationChange {
     this.written = command.written();
     this.undoAfterMs = command.undoAfterMs();
     this.adminEpoch = command.adminEpoch();
+    this.forced = command.forced();
     this.requester = requester;
   }
 

@@ -29,8 +29,7 @@ record DocumentBuilder(
     Quorum quorum,
     Housekeeping housekeeping,
     LeaderRecords records,
-    NodeDeletionCheck deletions,
-    ResourceDeletionCheck resourceDeletions) {
+    DeletionCheck deletions) {
 
   /**
    * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
@@ -95,16 +94,8 @@ record DocumentBuilder(
         : CibValidator.problem(change.cib)
             .or(() -> newTimeoutError(change.cib, active))
             .or(() -> newQuorumError(change.cib, active))
-            .or(() -> deletions.problem(active, change.cib))
-            .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason))
-            .or(() -> migrationConflict(active, change.cib));
-  }
-
-  /** Reports a conflict, because the change is valid and can be retried. */
-  private Optional<Reply> migrationConflict(Element active, Element changed) {
-    return resourceDeletions
-        .problem(active, changed)
-        .map(reason -> ConfigurationChange.rejection(Kind.CONFLICT, reason));
+            .or(() -> deletions.problem(active, change.cib, change.forced))
+            .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Members.State;
 import io.rulemaker.controller.Voters;
@@ -18,6 +17,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

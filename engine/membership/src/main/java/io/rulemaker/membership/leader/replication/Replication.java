@@ -5,7 +5,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.ConfigurationChanged;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
@@ -18,6 +17,7 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,12 +64,7 @@ public final class Replication {
     this.housekeeping = new Housekeeping(leader);
     this.builder =
         new DocumentBuilder(
-            leader.member().self(),
-            quorum,
-            housekeeping,
-            records,
-            new NodeDeletionCheck(leader),
-            new ResourceDeletionCheck(leader.registry()));
+            leader.member().self(), quorum, housekeeping, records, new DeletionCheck(leader));
     this.writeQuorum =
         new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
     this.progress = new ReplicationProgress(leader);

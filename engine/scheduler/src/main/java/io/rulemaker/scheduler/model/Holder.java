@@ -1,10 +1,9 @@
-package io.rulemaker.controller;
+package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.cib.value.Require;
-import io.rulemaker.controller.port.OperationRequest;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +23,9 @@ import java.util.stream.Stream;
 public record Holder(String node, Contact contact, String resource, boolean promoted)
     implements Comparable<Holder> {
 
-  /** The attribute of the status root with the holders that need attention. */
+  /**
+   * The attribute of the status root with the holders that need attention. The scheduler reads it.
+   */
   public static final String REPORTED = "possible-holders";
 
   /**
@@ -32,6 +33,9 @@ public record Holder(String node, Contact contact, String resource, boolean prom
    * nodes that have shut down, and the targets of live migrations.
    */
   public static final String COMMITTED = "committed-holders";
+
+  /** The exit reason of a doubtful instance's stop that failed like its probe. */
+  public static final String CANNOT_STOP = "the agent can neither check nor stop the resource";
 
   private static final Comparator<Holder> ORDER =
       Comparator.comparing(Holder::node)
@@ -43,6 +47,8 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   public enum Contact {
     /** The node has reported its resources in this term, and accepts the leader's actions. */
     ADMITTED,
+    /** The node is admitted, but its agent cannot check an instance that was active there. */
+    DOUBTFUL,
     /** The node was up in an earlier term, and is expected to report its resources. */
     AWAITED,
     /** The node is unreachable, and not confirmed down. */
@@ -79,47 +85,54 @@ public record Holder(String node, Contact contact, String resource, boolean prom
             .equals(InstanceIds.stripInstanceNumber(primitive));
   }
 
+  /** Returns whether this is the holder of exactly one instance on a node. */
+  public boolean is(String name, String instance) {
+    return node.equals(name) && instance.equals(resource);
+  }
+
+  /** Returns whether this holder's instance is the given one, also after cloning or uncloning. */
+  public boolean overlaps(String instance) {
+    return List.of(instance, InstanceIds.stripInstanceNumber(instance)).contains(resource)
+        || InstanceIds.stripInstanceNumber(resource).equals(instance);
+  }
+
   /** Returns whether a CIB defines a resource that this node may be running. */
   public boolean isConfiguredIn(Element cib) {
     return cib.child("configuration").descendants("primitive").stream()
         .anyMatch(primitive -> mayHold(primitive.get("id", "")));
   }
 
-  /** Returns the problem and its remedy, in one line. */
-  public String describe() {
-    String confirm = "power it off and run 'rulemaker fence confirm %1$s --force'.";
-    String text =
-        switch (contact) {
-          case ADMITTED ->
-              "%1$s may be running %2$s, which is not activated elsewhere until a probe or a stop"
-                  + " shows that it is not. If this persists, stop it there manually and run"
-                  + " 'rulemaker resource refresh', or restart Rulemaker there if it was deleted.";
-          case AWAITED ->
-              "No resource is activated until %1$s has reported what it runs. If this persists,"
-                  + " check its service and its disk, or "
-                  + confirm;
-          case LOST ->
-              "%1$s is lost and may be running resources, so none is activated until it rejoins or"
-                  + " is fenced. Run 'rulemaker fence node %1$s', or "
-                  + confirm;
-          case LEFT ->
-              "%1$s shut down without stopping %2$s, which is not activated elsewhere. Start"
-                  + " Rulemaker on %1$s, run 'rulemaker fence node %1$s' (not with watchdogs or"
-                  + " SBD), or "
-                  + confirm;
-        };
-    return text.formatted(node, resource);
+  /** Returns the alternative ways to release this holder, the least disruptive first. */
+  public List<Remedy> remedies() {
+    return switch (contact) {
+      case ADMITTED -> List.of(Remedy.RELEASE);
+      case DOUBTFUL -> List.of(Remedy.REFRESH, Remedy.RELEASE);
+      case AWAITED -> List.of(Remedy.START_SERVICE, Remedy.CONFIRM_DOWN);
+      case LOST -> List.of(Remedy.START_SERVICE, Remedy.FENCE, Remedy.CONFIRM_DOWN);
+      case LEFT -> List.of(Remedy.START_SERVICE, Remedy.RELEASE, Remedy.FENCE, Remedy.CONFIRM_DOWN);
+    };
   }
 
-  /** Returns the log line for an action that the given holders prevent. */
-  public static String describeRefusal(OperationRequest request, Collection<Holder> holders) {
-    String nodes =
-        holders.stream()
-            .map(holder -> "%s (%s)".formatted(holder.node(), holder.contact().id()))
-            .distinct()
-            .collect(Collectors.joining(", "));
-    return "refused %s of %s on %s: possibly active on %s"
-        .formatted(request.task(), request.resource(), request.node(), nodes);
+  /** Returns the problem and its remedies, in one line. */
+  public String describe() {
+    String problem =
+        switch (contact) {
+          case ADMITTED, DOUBTFUL ->
+              "%1$s may be running %2$s, which is not activated elsewhere until a probe or a stop"
+                  + " shows that it is not. If this persists, ";
+          case AWAITED ->
+              "No resource is activated until %1$s has reported what it runs. If this persists,"
+                  + " check its disk, then ";
+          case LOST ->
+              "%1$s is lost and may be running resources, which are not activated elsewhere until"
+                  + " it rejoins or is fenced. Either ";
+          case LEFT ->
+              "%1$s shut down without stopping %2$s, which is not activated elsewhere. Either ";
+        };
+    return remedies().stream()
+        .map(remedy -> remedy.text)
+        .collect(Collectors.joining(", or ", problem, "."))
+        .formatted(node, resource);
   }
 
   /** Returns the holders in an attribute of a CIB's root. Malformed entries are ignored. */

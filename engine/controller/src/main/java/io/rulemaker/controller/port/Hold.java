@@ -1,0 +1,110 @@
+package io.rulemaker.controller.port;
+
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.Task;
+
+/**
+ * A resource instance that may be active on a node. {@link #after} defines its whole lifecycle, for
+ * the node's durable record and for the copies that the node and the leader keep of it.
+ *
+ * @param agent the agent of the last operation; null if it is unknown
+ * @param promoted whether the instance may be promoted
+ * @param migrationTarget the node to which the instance may have migrated; null if there is none
+ * @param action the key of the unfinished action that may activate the instance; null if the hold
+ *     follows from finished actions
+ */
+public record Hold(
+    String resource,
+    AgentId agent,
+    boolean promoted,
+    State state,
+    String migrationTarget,
+    String action) {
+  /** The evidence that an instance is active. */
+  public enum State {
+    /** An operation was inconclusive, but nothing has started or found the instance. */
+    SUSPECTED,
+    /** A start was attempted, or the instance was active before a probe failed. */
+    STARTED,
+    /** An agent has reported that the instance is active. */
+    CONFIRMED,
+    /** The instance was started or found, but its agent can no longer run to check it. */
+    DOUBTFUL
+  }
+
+  public Hold {
+    Require.present(state, "state");
+    Require.name(resource, "resource");
+    Require.nameOrNull(migrationTarget, "migrationTarget");
+  }
+
+  /** Returns a hold that no agent has confirmed. */
+  public static Hold possible(String resource, AgentId agent, boolean promoted) {
+    return new Hold(resource, agent, promoted, State.SUSPECTED, null, null);
+  }
+
+  /** Returns the hold that an activation creates before its result is known. */
+  public static Hold of(OperationRequest request, String action) {
+    String target = request.is(Task.MIGRATE_TO) ? request.meta().get("migrate_target") : null;
+    return new Hold(
+        request.resource(),
+        request.agent(),
+        request.is(Task.PROMOTE),
+        State.STARTED,
+        target,
+        action);
+  }
+
+  /** Returns a finished hold that is at least as strong as this one and an older one, if any. */
+  public Hold mergedWith(Hold older) {
+    boolean keepsState =
+        older != null
+            && (state == State.SUSPECTED
+                || (state == State.STARTED && older.state == State.CONFIRMED));
+    boolean eitherPromoted = promoted || (older != null && older.promoted);
+    return new Hold(
+        resource, agent, eitherPromoted, keepsState ? older.state : state, migrationTarget, null);
+  }
+
+  private Hold with(State other) {
+    return new Hold(resource, agent, promoted, other, migrationTarget, action);
+  }
+
+  /** Returns the hold after an operation has run. Null stands for an instance that is not held. */
+  public static Hold after(Hold before, OperationRequest request, OperationResult result) {
+    boolean succeeded = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
+    Hold attempt = of(request, null);
+    Hold failure = result.cannotRun() ? attempt.with(State.SUSPECTED) : attempt;
+    return switch (request.type()) {
+      case START, PROMOTE, MIGRATE_TO, MIGRATE_FROM ->
+          (succeeded ? attempt.with(State.CONFIRMED) : failure).mergedWith(before);
+      case STOP -> succeeded ? null : attempt.with(State.SUSPECTED).mergedWith(before);
+      case DEMOTE -> succeeded && before != null ? attempt.with(before.state) : before;
+      case MONITOR -> afterMonitor(before, request, result);
+      default -> before;
+    };
+  }
+
+  /** A recurring monitor can add a hold, but never releases one. */
+  private static Hold afterMonitor(Hold before, OperationRequest request, OperationResult result) {
+    int code = result.exitCode();
+    if (result.showsActive()) {
+      boolean promoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
+      Hold found = possible(request.resource(), request.agent(), promoted).with(State.CONFIRMED);
+      return request.probes() ? found : found.mergedWith(before);
+    } else if (request.recurring()) {
+      return before;
+    } else if (result.status() == ExecutionStatus.DONE && code == ExitCode.NOT_RUNNING) {
+      return null;
+    }
+    boolean ran = before != null && before.state != State.SUSPECTED;
+    if (result.cannotRun()) {
+      return ran ? before.with(State.DOUBTFUL) : null;
+    }
+    return possible(request.resource(), request.agent(), true)
+        .with(ran ? State.STARTED : State.SUSPECTED);
+  }
+}

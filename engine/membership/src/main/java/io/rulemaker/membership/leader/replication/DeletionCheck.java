@@ -1,0 +1,60 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.scheduler.model.Holder;
+import java.util.Optional;
+
+/**
+ * Rejects a change that deletes a node, or deletes or renames a resource, while the cluster may be
+ * unable to stop what is running. The resource could otherwise start a second time.
+ */
+record DeletionCheck(LeaderContext leader) {
+  private static final String MIGRATING =
+      "'%1$s' cannot be deleted or renamed until its live migration to %2$s has ended; try again"
+          + " later. If %2$s is lost, power it off and run 'rulemaker fence confirm %2$s --force'";
+
+  /** Returns why the CIB {@code changed} must not replace {@code active}; empty if it may. */
+  Optional<String> problem(Element active, Element changed, boolean forced) {
+    for (Holder holder : leader.registry().guard().unverifiable()) {
+      if (deletes(holder, active, changed) || deletes(holder.node(), active, changed)) {
+        return Optional.of(
+            "cannot delete or rename a blocked resource or its node: " + holder.describe());
+      }
+    }
+    for (Holder target : leader.registry().guard().holdersToCommit()) {
+      if (!forced && deletes(target, active, changed)) {
+        return Optional.of(MIGRATING.formatted(target.resource(), target.node()));
+      }
+    }
+    if (!leader.member().self().options(changed).fencingEnabled()) {
+      return Optional.empty();
+    }
+    return PossiblyActiveNodes.of(changed).stream()
+        .filter(node -> !leader.term().followers().has(node))
+        .filter(node -> deletes(node, active, changed))
+        .findFirst()
+        .map(DeletionCheck::reason);
+  }
+
+  private static boolean deletes(Holder holder, Element active, Element changed) {
+    return holder.isConfiguredIn(active) && !holder.isConfiguredIn(changed);
+  }
+
+  private static boolean deletes(String node, Element active, Element changed) {
+    return hasEntry(active, node) && !hasEntry(changed, node);
+  }
+
+  private static boolean hasEntry(Element cib, String node) {
+    return cib.child("configuration").childrenOf("nodes", "node").stream()
+        .anyMatch(each -> node.equals(each.get("uname")));
+  }
+
+  private static String reason(String node) {
+    return ("'%1$s' cannot be deleted, because it is lost and may be running resources; run"
+            + " 'rulemaker fence node %1$s', or power it off and run 'rulemaker fence confirm %1$s"
+            + " --force'")
+        .formatted(node);
+  }
+}

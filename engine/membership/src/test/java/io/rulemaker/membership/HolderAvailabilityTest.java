@@ -1,0 +1,219 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.scheduler.model.Holder;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a possible holder causes no avoidable outage, and that an operator can release it. */
+class HolderAvailabilityTest extends MutualExclusionSteps {
+  private static final String SECOND = "location second db 50: b\n";
+  private static final String HOME = preferring("c") + SECOND;
+
+  private void failAlways(String node, String task, int exitCode) {
+    cluster.virtual.actualState().arm(new AgentFault("db", node, task, exitCode, false, "", -1));
+  }
+
+  private void stopByHand(String node) {
+    cluster.virtual.actualState().injectServiceFailure("db", node, ExitCode.NOT_RUNNING);
+  }
+
+  private void refresh() {
+    submit(new Event.HistoryCleared(null, null, false));
+  }
+
+  private void assertUndisturbed() {
+    assertEquals(
+        List.of(),
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(each -> !each.agent().isFenceDevice())
+            .filter(each -> each.is(Task.STOP) || each.is(Task.DEMOTE))
+            .map(OperationRequest::key)
+            .toList());
+  }
+
+  private void assertRejected(Element cib) {
+    Command change =
+        new Command.ChangeConfiguration(null, cib.child("configuration"), "t", "test")
+            .withForced(true);
+    String reason =
+        assertInstanceOf(Reply.Refused.class, cluster.machine("b").answer(change)).text();
+    assertTrue(reason.contains("rulemaker resource release db c --force"), reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, 5, true", "c, 2, false", "x, 5, false", "x, 2, true"})
+  void doubtfulInstanceIsStoppedBeforeItStartsElsewhere(String node, int code, boolean restart) {
+    start(preferring(node) + SECOND);
+    configure(preferring(node) + SECOND + MAINTENANCE);
+    failAlways(node, "probe", code);
+    if (restart) {
+      submit(new Event.ShutdownRequested(node));
+      cluster.machine(node).start();
+      cluster.run(10_000);
+    } else {
+      refresh();
+    }
+    assertRunsOn(node);
+
+    configure(preferring(node) + SECOND);
+
+    assertRunsOn("b");
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void instanceThatAgentCannotStopIsBlockedUntilItIsReleased(boolean leaves) {
+    start(HOME);
+    failAlways("c", "probe", ExitCode.NOT_INSTALLED);
+    failAlways("c", "stop", ExitCode.NOT_INSTALLED);
+    refresh();
+    assertRejected(parse(""));
+    if (leaves) {
+      submit(new Event.ShutdownRequested("c"));
+      assertNotNull(cluster.machine("c").left);
+    }
+    assertRunsOn("c");
+
+    stopByHand("c");
+    ask(new Command.ReleaseResource("db", "c"));
+    assertRunsOn("b");
+
+    refresh();
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(Set.of(), reportedHolders());
+    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+  }
+
+  @Test
+  void releaseKeepsInstanceThatProbeFindsActive() {
+    start(HOME);
+    assertInstanceOf(
+        Reply.Refused.class, cluster.machine("b").answer(new Command.ReleaseResource("db", "c")));
+    failAlways("c", "probe", ExitCode.NOT_INSTALLED);
+    failAlways("c", "stop", ExitCode.NOT_INSTALLED);
+    refresh();
+    cluster.virtual.actualState().repair("db", "c");
+
+    ask(new Command.ReleaseResource("db", "c"));
+
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(List.of(), cluster.fenced);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void resourceThatIsRenamedInMaintenanceIsNotStopped(String node) {
+    String renamed = preferring(node).replace("db", "db2");
+    start(preferring(node));
+    cluster.virtual.actualState().place(node, "db2", ActualState.Service.RUNNING);
+    cluster.performed.clear();
+
+    configure(renamed + MAINTENANCE);
+    refresh();
+    configure(renamed);
+
+    assertUndisturbed();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void holderThatHasShutDownPreventsRenameAndDeletionOfItsNode() {
+    start(HOME);
+    configure(HOME + MAINTENANCE);
+    submit(new Event.ShutdownRequested("c"));
+    Element withoutNode = parse(DB);
+    withoutNode.findAll(each -> "c".equals(each.get("uname"))).forEach(Element::detach);
+
+    assertRejected(parse(HOME.replace("db", "db2")));
+    assertRejected(withoutNode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "c"})
+  void frozenMemberRestartsItsOwnFailedResource(String node) {
+    start(preferring(node) + "property no-quorum-policy=freeze\n");
+    Stream.of("a", "b", "c")
+        .filter(other -> !other.equals(node))
+        .forEach(other -> cluster.machine(other).powerOff());
+    cluster.run(30_000);
+
+    stopByHand(node);
+    cluster.run(30_000);
+
+    assertRunsOn(node);
+  }
+
+  static Stream<Arguments> disruptiveChanges() {
+    String home = preferring("b");
+    String group = home + "primitive ip Dummy\ngroup g ip db\n";
+    String promoted = PROMOTED_ON_C.replace("eq c", "eq b");
+    return Stream.of(true, false)
+        .flatMap(
+            lost ->
+                Stream.of(
+                    Arguments.of(lost, home, home + "location move db inf: a\n"),
+                    Arguments.of(lost, home, home.replace("Dummy", "Dummy params state=/new")),
+                    Arguments.of(lost, group, group + "location move g inf: a\n"),
+                    Arguments.of(lost, promoted, promoted.replace("eq b", "eq a"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("disruptiveChanges")
+  void changeWaitsUntilItsStartIsPossible(boolean lost, String before, String after) {
+    start(before);
+    cluster.fencingWorks(false);
+    if (!lost) {
+      submit(new Event.AttributeChanged("c", "maintenance", "true"));
+      failAlways("c", "probe", ExitCode.ERROR);
+      submit(new Event.HistoryCleared("db", "c", false));
+      submit(new Event.ShutdownRequested("c"));
+    }
+    cluster.machine("c").powerOff();
+    cluster.run(10_000);
+    cluster.performed.clear();
+
+    configure(after);
+    assertUndisturbed();
+
+    ask(new Command.ConfirmDown("c"));
+    assertTrue(
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .anyMatch(each -> each.resource().equals("db") && each.type().isActivating()));
+  }
+
+  @Test
+  void lostExecutorDoesNotBlockResourceThatIsBannedFromIt() {
+    start(HOME + "location never db -inf: x\n");
+    cluster.fencingWorks(false);
+    cluster.machine("x").powerOff();
+    cluster.run(10_000);
+
+    submit(new Event.AttributeChanged("c", "standby", "true"));
+
+    assertRunsOn("b");
+  }
+}

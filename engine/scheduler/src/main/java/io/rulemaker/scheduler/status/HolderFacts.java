@@ -1,0 +1,58 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Role;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The holders that the leader has reported, as far as the history does not show them (ST-28a). */
+public final class HolderFacts {
+  private final Set<Holder> holders;
+
+  private HolderFacts(Cluster cluster) {
+    holders = Holder.read(cluster.cib, Holder.REPORTED);
+    holders.removeIf(each -> each.contact() == Contact.ADMITTED); // The leader probes these.
+  }
+
+  public static HolderFacts of(Cluster cluster) {
+    return cluster.part(HolderFacts.class, HolderFacts::new);
+  }
+
+  /**
+   * Makes a doubtful instance count as failed, so that it is stopped. It remains a holder if it is
+   * unmanaged, or if its agent has already been unable to stop it.
+   */
+  void apply(ResourceHistory history) {
+    if (holders.isEmpty() || !history.node.online() || history.role() == Role.UNKNOWN) {
+      return;
+    }
+    boolean doubtful = history.masked != null && !history.active();
+    boolean stops =
+        doubtful
+            && history.masked.probe()
+            && history.resource.isManaged()
+            && !history.node.maintenance();
+    Predicate<Holder> own = each -> each.is(history.node.name, history.resource.historyId());
+    if (!doubtful) {
+      holders.removeIf(own);
+    } else if (stops && holders.removeIf(own)) {
+      history.raiseToActive();
+      history.escalate(OnFail.RESTART);
+    }
+  }
+
+  /** Returns whether a node is lost, and its fencing has failed or is not planned. */
+  public boolean isUnfenced(Node node) {
+    return !node.online() && holders.contains(Holder.ofAnything(node.name, Contact.LOST));
+  }
+
+  /** Returns the holders that no action can release. */
+  public List<Holder> blockers() {
+    return holders.stream().filter(each -> each.resource() != null).toList();
+  }
+}

@@ -1,0 +1,207 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.FencingChanges;
+import io.rulemaker.admin.ResourceChanges;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
+import io.rulemaker.scheduler.model.Remedy;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Blocks a resource in a healthy cluster, and clears the block only by following one of the
+ * remedies that the status prints. A remedy that does not release its holder is a violation.
+ */
+final class RemedyDrill {
+  private static final int TIMEOUT_SECONDS = 180;
+
+  private static final String RESOURCE = "drill";
+
+  private final VirtualCluster cluster;
+  private final SimulatedOperator operator;
+  private final RandomChoices random;
+  private final Set<String> accepted = new TreeSet<>();
+  private SimulatedMachine target;
+
+  RemedyDrill(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
+    this.cluster = cluster;
+    this.operator = operator;
+    this.random = random;
+  }
+
+  /** Returns the names of the admin operations that the cluster has accepted. */
+  Set<String> accepted() {
+    return accepted;
+  }
+
+  /** Runs the drill in some of the clusters that can lose a member, and returns whether it ran. */
+  boolean maybeRun() {
+    if (cluster.machines().size() < 3
+        || cluster.hasWatchdogs()
+        || !cluster.fences()
+        || !random.percent(40)) {
+      return false;
+    }
+    target = random.pick(cluster.all());
+    Contact contact = random.pick(List.of(Contact.LEFT, Contact.DOUBTFUL, Contact.LOST));
+    edit(
+        edit -> {
+          edit.result()
+              .getOrCreateChild("resources")
+              .add("primitive", RESOURCE)
+              .set("class", "ocf")
+              .set("provider", "sim")
+              .set("type", "Dummy");
+          edit.move(RESOURCE, target.name());
+        });
+    await(
+        "its start",
+        () -> isIdle() && cluster.actualState().nodesOf(RESOURCE).equals(Set.of(target.name())));
+    block(contact);
+    await("a warning", () -> isIdle() && holder(contact).isPresent());
+    if (contact != Contact.LOST) {
+      changeSafetySettings();
+    }
+
+    Holder holder = holder(contact).orElseThrow(() -> violation("a warning that stays"));
+    Remedy remedy = random.pick(holder.remedies());
+    cluster.fencer().setBroken(target.name(), contact == Contact.LOST && remedy != Remedy.FENCE);
+    follow(holder, remedy);
+    await(
+        "recovery by " + remedy + " from: " + holder.describe(),
+        () ->
+            isIdle()
+                && holder(contact).isEmpty()
+                && cluster.actualState().nodesOf(RESOURCE).size() == 1);
+    cluster.fencer().setBroken(target.name(), false);
+    cluster.actualState().repair(RESOURCE, null);
+    return true;
+  }
+
+  private void block(Contact contact) {
+    if (contact == Contact.LOST) {
+      cluster.fencer().setBroken(target.name(), true);
+      target.powerOff("drill");
+    } else if (contact == Contact.LEFT) {
+      edit(edit -> edit.meta(RESOURCE, "is-managed", "false"));
+      target
+          .service()
+          .ask(new Command.SubmitEvent(new Event.ShutdownRequested(target.name())), reply -> {});
+      await("the shutdown", () -> !target.serves());
+      edit(edit -> edit.meta(RESOURCE, "is-managed", null));
+    } else {
+      int code = random.pick(List.of(ExitCode.NOT_INSTALLED, ExitCode.INVALID_PARAMETER));
+      for (String task : List.of("probe", "start", "stop")) {
+        cluster
+            .actualState()
+            .arm(new AgentFault(RESOURCE, target.name(), task, code, false, "", -1));
+      }
+      apply(ResourceChanges.refresh(RESOURCE, null));
+    }
+  }
+
+  /** Changes the settings with which an operator might try to lift a block. None may release it. */
+  private void changeSafetySettings() {
+    edit(
+        edit -> {
+          edit.property("stonith-enabled", Boolean.toString(random.percent(50)));
+          edit.property("no-quorum-policy", random.pick(List.of("stop", "freeze", "demote")));
+          edit.meta(RESOURCE, "requires", random.pick(List.of("nothing", "quorum", "fencing")));
+        });
+    await("a decision", this::isIdle);
+    edit(edit -> edit.property("stonith-enabled", "true"));
+  }
+
+  private void follow(Holder holder, Remedy remedy) {
+    cluster.trace().log("operator", () -> "follows " + remedy + " for " + holder);
+    switch (remedy) {
+      case START_SERVICE -> cluster.boot(target);
+      case FENCE -> apply(FencingChanges.fence(holder.node(), null));
+      case REFRESH -> {
+        cluster.actualState().repair(RESOURCE, holder.node());
+        apply(ResourceChanges.refresh(null, holder.node()));
+      }
+      case RELEASE -> {
+        cluster.actualState().injectServiceFailure(RESOURCE, holder.node(), ExitCode.NOT_RUNNING);
+        cluster.confirmDown(holder.node());
+        apply(ResourceChanges.release(holder.resource(), holder.node()));
+        accepted.add(AdminOperations.RELEASE.name());
+      }
+      case CONFIRM_DOWN -> {
+        target.powerOff("switched off by the operator");
+        cluster.confirmDown(holder.node());
+        apply(FencingChanges.confirmDown(holder.node()));
+      }
+    }
+  }
+
+  private void edit(SimulatedOperator.Change change) {
+    apply(
+        Change.edit(
+            (edit, state) -> {
+              change.make(edit);
+              return "Changed the drill";
+            }));
+  }
+
+  private void apply(Change change) {
+    await("an idle leader", this::isIdle);
+    try {
+      new Admin(
+              new SimulatedConnection(operator, new StoredVersions(), member()),
+              OperatorSession.CALLER)
+          .apply(change, OperatorSession.FORCED);
+    } catch (AdminException e) {
+      // A fencing can outlast the client's timeout. The drill checks the effect instead.
+      cluster.trace().log("operator", () -> "the command failed: " + e.getMessage());
+    }
+  }
+
+  private SimulatedMachine member() {
+    return cluster.machines().stream().filter(each -> each != target).findFirst().orElseThrow();
+  }
+
+  private boolean isIdle() {
+    Reply.State state = member().state();
+    return state != null
+        && state.quorate()
+        && state.settled()
+        && state.leader() != null
+        && cluster.machine(state.leader()).serves();
+  }
+
+  private Optional<Holder> holder(Contact contact) {
+    return Holder.read(member().state().cib(), Holder.REPORTED).stream()
+        .filter(each -> each.contact() == contact && each.mayHold(RESOURCE))
+        .findFirst();
+  }
+
+  private void await(String what, BooleanSupplier condition) {
+    for (int i = 0; i < TIMEOUT_SECONDS; i++) {
+      cluster.pass(1_000);
+      if (condition.getAsBoolean()) {
+        return;
+      }
+    }
+    throw violation(what);
+  }
+
+  private InvariantViolation violation(String expected) {
+    return new InvariantViolation("the remedy drill on " + target.name() + " expected " + expected);
+  }
+}
