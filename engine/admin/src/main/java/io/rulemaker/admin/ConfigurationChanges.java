@@ -67,7 +67,7 @@ public final class ConfigurationChanges {
         (edit, state) -> {
           for (String id : new LinkedHashSet<>(ids)) {
             if (edit.tree().find(id) == null && edit.tree().findNode(id) != null) {
-              NodeChanges.delete(edit, state, id);
+              NodeChanges.delete(edit, state, id, false);
             } else {
               edit.delete(id);
             }

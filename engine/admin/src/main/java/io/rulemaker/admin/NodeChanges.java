@@ -72,19 +72,33 @@ public final class NodeChanges {
 
   /** Deletes nodes from the configuration. Fails if one is a member or an online executor. */
   public static Change delete(List<String> nodes) {
+    return delete(nodes, false);
+  }
+
+  /**
+   * Like {@link #delete(List)}.
+   *
+   * @param keepReferences whether to keep the location constraints and fencing levels of the nodes
+   */
+  public static Change delete(List<String> nodes, boolean keepReferences) {
     return Change.edit(
         (edit, state) -> {
           for (String node : nodes) {
-            delete(edit, state, node);
+            delete(edit, state, node, keepReferences);
           }
           return "Deleted " + String.join(", ", nodes);
         });
   }
 
-  static void delete(ConfigurationEdit edit, Reply.State state, String node) throws EditException {
+  static void delete(ConfigurationEdit edit, Reply.State state, String node, boolean keepReferences)
+      throws EditException {
     rejectMember(state, node);
     rejectOnlineExecutor(state, node);
-    edit.deleteNode(node);
+    if (keepReferences) {
+      edit.tree().node(node).detach();
+    } else {
+      edit.deleteNode(node);
+    }
   }
 
   /**

@@ -89,7 +89,8 @@ public final class CrmNode extends Tool {
             .map(each -> each.get("uname", each.id()))
             .toList();
     if (!names.isEmpty()) {
-      call.live().admin().apply(NodeChanges.delete(names), ChangeOptions.DEFAULT);
+      // A replacement with the same name needs the constraints and fencing levels.
+      call.live().admin().apply(NodeChanges.delete(names, true), ChangeOptions.DEFAULT);
     }
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.tools.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
 import io.rulemaker.tools.LiveCalls;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +59,23 @@ class MembershipToolsTest {
     calls.output("crm_node --force --remove 3");
 
     assertEquals(List.of("n1", "n2"), Cibs.nodeNames(calls.cluster.cib));
+  }
+
+  @Test
+  void removalKeepsConstraintsForReplacement() {
+    Element configuration = calls.cluster.cib.child("configuration");
+    configuration
+        .getOrCreateChild("constraints")
+        .add(
+            new Element("rsc_location")
+                .set("id", "ban")
+                .set("rsc-pattern", ".*")
+                .set("node", "n3")
+                .set("score", "-INFINITY"));
+
+    calls.output("crm_node --force --remove n3");
+
+    assertEquals(1, calls.cluster.cib.findAll(each -> "ban".equals(each.id())).size());
   }
 
   @Test
