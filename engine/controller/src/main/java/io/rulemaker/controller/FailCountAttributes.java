@@ -12,6 +12,8 @@ import io.rulemaker.rules.control.EndedBadly;
 import io.rulemaker.rules.control.FailureCount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Manages fail counts, which are transient attributes of the affected node (L-15, L-27). */
 public final class FailCountAttributes {
@@ -51,6 +53,15 @@ public final class FailCountAttributes {
     StatusDocument.setTransientAttribute(
         nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+  }
+
+  /** Returns the resources that have a fail count on a node. */
+  static List<String> resources(Element nodeState) {
+    return names(nodeState)
+        .filter(name -> name.startsWith(COUNT))
+        .map(name -> name.substring(COUNT.length()).replaceFirst("#.*", ""))
+        .distinct()
+        .toList();
   }
 
   static boolean any(Element nodeState, String resource) {
@@ -99,18 +110,14 @@ public final class FailCountAttributes {
   }
 
   private static List<String> names(Element nodeState, String resource, String prefix) {
-    List<String> names = new ArrayList<>();
-    Element attributes = nodeState.child("transient_attributes");
-    if (attributes != null) {
-      for (Element set : attributes.children("instance_attributes")) {
-        for (Element pair : set.children("nvpair")) {
-          String name = pair.get("name", "");
-          if (name.startsWith(prefix + resource + "#") || name.equals(prefix + resource)) {
-            names.add(name);
-          }
-        }
-      }
-    }
-    return names;
+    return names(nodeState)
+        .filter(name -> name.startsWith(prefix + resource + "#") || name.equals(prefix + resource))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static Stream<String> names(Element nodeState) {
+    return nodeState.childrenOf("transient_attributes", "instance_attributes").stream()
+        .flatMap(set -> set.children("nvpair").stream())
+        .map(pair -> pair.get("name", ""));
   }
 }

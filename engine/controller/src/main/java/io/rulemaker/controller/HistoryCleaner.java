@@ -46,6 +46,10 @@ final class HistoryCleaner {
             status.removeResourceHistory(state, id);
           }
         }
+        // A fail count outlives a history that was deleted because the agent changed.
+        FailCountAttributes.resources(state).stream()
+            .filter(id -> ids == null || ids.contains(stripInstanceNumber(id)))
+            .forEach(id -> clearFailCounts(state, id, event));
       }
     }
   }
@@ -110,7 +114,7 @@ final class HistoryCleaner {
         && !HistoryWriter.isPending(operation);
   }
 
-  private static boolean isFailure(Element operation, String resource) {
+  static boolean isFailure(Element operation, String resource) {
     return (resource + "_last_failure_0").equals(operation.id());
   }
 

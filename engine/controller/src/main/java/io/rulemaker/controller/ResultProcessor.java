@@ -83,6 +83,11 @@ final class ResultProcessor {
       }
       return;
     }
+    if (action.is(Task.DELETE) && hasRecordedFailure(request)) {
+      // The failure may be what keeps the resource stopped.
+      controller.requestDecision(
+          "the failure of " + request.resource() + " on " + request.node() + " was cleared");
+    }
     controller.records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
     if (action.is(Task.CANCEL)
@@ -124,6 +129,11 @@ final class ResultProcessor {
           .history()
           .operationFailed(request.resource(), request.node(), request.task(), failure);
     }
+  }
+
+  private boolean hasRecordedFailure(OperationRequest request) {
+    return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
+        .anyMatch(entry -> HistoryCleaner.isFailure(entry, request.resource()));
   }
 
   /** Returns whether an operation was rejected without being run. */
