@@ -350,6 +350,22 @@ public final class Lab implements AutoCloseable {
     return hostDirectory(host).resolve("disk/upper" + path);
   }
 
+  /** Returns the directory on this machine that all hosts have as {@code /shared}. */
+  public Path sharedDirectory() {
+    return dir.resolve("shared");
+  }
+
+  /**
+   * Returns the target of each {@code off} or {@code reboot} request of a fence agent, in order.
+   */
+  public List<String> fencedHosts() throws LabException {
+    Path log = dir.resolve("power-switch.log");
+    return LabIo.get("read " + log, () -> Files.readAllLines(log)).stream()
+        .filter(line -> line.matches(".* asks: (off|reboot) .*"))
+        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .toList();
+  }
+
   Path directory() {
     return dir;
   }

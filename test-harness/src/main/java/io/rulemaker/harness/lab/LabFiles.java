@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the scripts and settings files into the directory of a lab. */
-final class LabFiles {
+public final class LabFiles {
   private static final List<String> SCRIPTS =
       List.of(
           "power",
@@ -56,7 +56,7 @@ final class LabFiles {
   /**
    * Returns the sorted entries of a directory, or an empty list if the directory does not exist.
    */
-  static List<Path> list(Path directory) throws LabException {
+  public static List<Path> list(Path directory) throws LabException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
