@@ -135,7 +135,9 @@ public final class FencingChanges {
     return context -> {
       Reply.State state = context.state();
       Cibs.requireNode(state.cib(), node);
-      if (!state.quorate()
+      if (!state.quorate() && state.voting().witness() != null) {
+        context.warn("This does not replace the vote of the witness. See 'rulemaker status'.");
+      } else if (!state.quorate()
           && Members.of(state.cib())
               .filter(all -> all.twoNode() && all.names().contains(node))
               .isPresent()) {

@@ -93,6 +93,28 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
+  void warnsAsSoonAsWitnessIsDisconnected() throws Exception {
+    newCluster();
+    enableWatchdogFencing();
+    cluster.playLosses();
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.WOULD_GRANT);
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "no response"));
+    assertTrue(ok("status").contains("single failure: no, the witness's vote"), output);
+    assertEquals(1, run("status", "--simple"));
+    assertTrue(output.contains("CLUSTER WARN: no witness vote"), output);
+  }
+
+  @Test
+  void doesNotAdviseFenceConfirmIfWitnessRefusesItsVote() {
+    newCluster();
+    cluster.cib.child("configuration").child("nodes").add("node", "2").set("uname", "n2");
+    cluster.quorate = false;
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.OUTDATED);
+    assertTrue(ok("status").contains("cluster recover"), output);
+    assertFalse(output.contains("fence confirm"), output);
+  }
+
+  @Test
   void doesNotReportHealthyWhileWitnessHasNoVote() {
     newCluster();
     enableWatchdogFencing();

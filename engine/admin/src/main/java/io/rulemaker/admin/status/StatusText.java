@@ -152,6 +152,8 @@ public record StatusText(
       missing += " or the witness";
       advice =
           "If the missing members and the witness are permanently lost, see the troubleshooting guide.";
+    } else if (state.voting().witness() != null && members.size() <= 2) {
+      advice = "One member alone needs the vote of the witness.";
     } else if (members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true)) {
       advice =
           "If you have verified that it is powered off, run 'rulemaker fence confirm "
@@ -229,7 +231,6 @@ public record StatusText(
         noProblems
             && state.settled()
             && state.links().stream().noneMatch(PeerLink::awaited)
-            && !new VotingText(state).lacksWitnessVote()
             && policies.undecided() == null
             && cluster.failedOperations.isEmpty()
             && simple(state, cluster).startsWith(HEALTHY_PREFIX);
@@ -294,6 +295,9 @@ public record StatusText(
     }
     if (!state.quorate()) {
       problems.add("no quorum");
+    }
+    if (Survival.lacksWitnessVote(state)) {
+      problems.add("no witness vote");
     }
     Set<String> unknown = StatusView.uncertainty(state).nodes();
     for (Node node : cluster.nodes) {

@@ -1,6 +1,5 @@
 package io.rulemaker.admin.status;
 
-import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting.WitnessVerdict;
 import java.util.ArrayList;
@@ -8,12 +7,6 @@ import java.util.List;
 
 /** Describes the recovering members and the witness's vote for {@code status} and the console. */
 public record VotingText(Reply.State state) {
-  /** Returns whether there is a witness whose vote this member cannot rely on. */
-  public boolean lacksWitnessVote() {
-    // By design, the witness has no vote while the number of members is odd.
-    boolean needed = Members.of(state.cib()).map(all -> all.names().size() % 2 == 0).orElse(true);
-    return needed && state.voting().witness() != null && verdict() != WitnessVerdict.WOULD_GRANT;
-  }
 
   /** Describes whether the connected witness would vote for this member. */
   public String witness() {

@@ -92,12 +92,15 @@ public record ResilienceSummary(
    * Returns this summary with its verdict adjusted to the current, possibly newer, cluster state.
    */
   public ResilienceSummary asOf(Element cib, boolean quorate) {
-    SurvivalVerdict current =
+    return with(
         !quorate
             ? SurvivalVerdict.NO_QUORUM
             : basis.equals(basisOf(cib))
                 ? verdict
-                : SurvivalVerdict.unknown("the latest change is still being analyzed");
+                : SurvivalVerdict.unknown("the latest change is still being analyzed"));
+  }
+
+  public ResilienceSummary with(SurvivalVerdict current) {
     return new ResilienceSummary(
         version,
         basis,

@@ -6,6 +6,7 @@ import static io.rulemaker.node.https.ProblemList.Severity.OK;
 import static io.rulemaker.node.https.ProblemList.Severity.WARNING;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.status.NearMissNotices;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
@@ -100,7 +101,7 @@ final class ProblemList {
             .toList();
     addFor(unreachable, WARNING, "witness-down", "The witness is unreachable");
     VotingText voting = new VotingText(state);
-    if (unreachable.isEmpty() && voting.lacksWitnessVote()) {
+    if (unreachable.isEmpty() && Survival.lacksWitnessVote(voting.state())) {
       List<String> reason = List.of("the witness " + voting.witness());
       addFor(reason, WARNING, "witness-no-vote", "The witness vote is unavailable");
     }
