@@ -142,6 +142,8 @@ class WireFormatTest {
         new Command.ConfirmChange(),
         new Command.EnablePolicy("site.drl"),
         new Command.Recover(),
+        new Command.Leave("web1"),
+        new Command.StopCluster(),
         new Command.GetDiagnostics("web1", 5, 7, 0),
         new Reply.Chunk("YQ==", true),
         new Command.GetWatchdog("web1"),
@@ -168,7 +170,13 @@ class WireFormatTest {
         new MemberMessage.Dispatch(
             new Effect.PerformOperation(KEY, 4, "web1", REQUEST), "web1#3", 1_767_225_601_700L),
         new WitnessMessage.WitnessVoteRequest(
-            "web1", 129, 2_000, new ConfigurationVersion(0, 65, 7, 0), null, 1_767_225_600_000L),
+            "web1",
+            129,
+            2_000,
+            new ConfigurationVersion(0, 65, 7, 0),
+            null,
+            1_767_225_600_000L,
+            "9c1e"),
         new WitnessMessage.WitnessVoteResponse(
             "5f3a",
             129,
@@ -177,7 +185,8 @@ class WireFormatTest {
             194,
             "web2",
             1_200,
-            new ConfigurationVersion(0, 65, 7, 0)),
+            new ConfigurationVersion(0, 65, 7, 0),
+            "9c1e"),
         new MemberMessage.VotePending(129),
         new MemberMessage.VoteRejection(129, 194, "web2", "another leader is connected"),
         new MemberMessage.Heartbeat(

@@ -15,6 +15,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.List;
@@ -61,16 +62,50 @@ public final class MemberChanges {
     };
   }
 
-  /** Moves all resources off a node and stops its service. The node remains a member. */
+  /** Moves all resources off a node and stops its service. Ending the quorum requires force. */
   public static Change leave(String node) {
     return context -> {
+      Command forced = new Command.SubmitEvent(new Event.ShutdownRequested(node));
       Reply reply =
-          context.connection().ask(new Command.SubmitEvent(new Event.ShutdownRequested(node)));
+          context.connection().ask(context.options().force() ? forced : new Command.Leave(node));
+      if (reply.isRefused(Reply.Kind.NO_QUORUM)) {
+        throw UNCONFIRMED.exception(
+            "Without %s, the other nodes would lose quorum: their resources may stop, and watchdogs"
+                + " may reset them. Start the missing members or the witness first, stop all nodes"
+                + " with 'rulemaker cluster stop --all', or confirm with --force.",
+            node);
+      }
       if (reply instanceof Reply.Refused refused) {
         throw TRY_AGAIN.exception(refused.text());
       }
       context.completed(node + " will leave the cluster once its resources have moved.");
     };
+  }
+
+  /** Stops all managed resources and all node services, and waits until the local one exits. */
+  public static Change stopCluster() {
+    return context -> {
+      context.connection().ask(new Command.StopCluster(), Reply.Done.class);
+      if (!ConvergenceWaiter.poll(context.options().timeoutSeconds(), () -> hasStopped(context))) {
+        throw TIMEOUT.exception(
+            "Timed out: the cluster is still stopping. See 'rulemaker status' for the reason.");
+      }
+      context.completed("Stopped all connected nodes. Unmanaged resources keep running.");
+    };
+  }
+
+  /** Returns whether the service has exited. Repeats the request for nodes that have joined. */
+  private static boolean hasStopped(ChangeContext context) {
+    try {
+      if (StatusDocument.statesOf(context.state().cib()).stream()
+          .filter(node -> "member".equals(node.get("join")))
+          .anyMatch(node -> StatusDocument.transientAttribute(node, "shutdown") == null)) {
+        context.connection().ask(new Command.StopCluster());
+      }
+      return false;
+    } catch (AdminException e) {
+      return e.kind() == AdminException.Kind.UNREACHABLE;
+    }
   }
 
   /**

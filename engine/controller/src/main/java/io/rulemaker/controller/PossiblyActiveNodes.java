@@ -14,16 +14,30 @@ import java.util.TreeSet;
  */
 public final class PossiblyActiveNodes {
   private static final String NAMES = "nodes-up";
+  private static final String STOPPED = "nodes-stopped";
 
   private PossiblyActiveNodes() {}
 
   /** Returns the nodes listed in a CIB; empty if the CIB predates this attribute. */
   public static Set<String> of(Element cib) {
-    String names = cib == null ? null : cib.get(NAMES);
+    return read(cib, NAMES);
+  }
+
+  /** Returns the members that shut down with no resource running, and have not rejoined. */
+  public static Set<String> stopped(Element cib) {
+    return read(cib, STOPPED);
+  }
+
+  private static Set<String> read(Element cib, String attribute) {
+    String names = cib == null ? null : cib.get(attribute);
     return names == null || names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
   }
 
   public static void write(Element cib, Collection<String> names) {
     cib.set(NAMES, String.join(" ", new TreeSet<>(names)));
+  }
+
+  public static void writeStopped(Element cib, Collection<String> names) {
+    cib.set(STOPPED, names.isEmpty() ? null : String.join(" ", new TreeSet<>(names)));
   }
 }

@@ -26,6 +26,8 @@ public sealed interface Command extends Message {
       return request.node();
     } else if (this instanceof ConfirmDown confirmation) {
       return confirmation.node();
+    } else if (this instanceof Leave leave) {
+      return leave.node();
     }
     return this instanceof SubmitEvent submitted ? nodeOf(submitted.event()) : null;
   }
@@ -147,6 +149,16 @@ public sealed interface Command extends Message {
       return Require.textOrNull(text, field).replaceAll("\\p{Cntrl}", " ");
     }
   }
+
+  /** Shuts down a member gracefully, unless the remaining nodes would lose their quorum. */
+  record Leave(String node) implements Command {
+    public Leave {
+      Require.name(node, "node");
+    }
+  }
+
+  /** Shuts down all connected members and executors gracefully. It may be repeated. */
+  record StopCluster() implements Command {}
 
   /** Confirms a change that would otherwise be reverted. */
   record ConfirmChange() implements Command {}

@@ -16,6 +16,7 @@ public sealed interface WitnessMessage extends Message {
    * @param minVersion the minimum configuration version required for future votes; null to leave it
    *     unchanged
    * @param sentMs the send time on the member's clock; echoed in the response
+   * @param stopDigest the digest of {@code minVersion} if it lists no member as up; otherwise null
    */
   record WitnessVoteRequest(
       String node,
@@ -23,7 +24,8 @@ public sealed interface WitnessMessage extends Message {
       long leaseMs,
       ConfigurationVersion version,
       ConfigurationVersion minVersion,
-      long sentMs)
+      long sentMs,
+      String stopDigest)
       implements WitnessMessage {
     /** Special term value that queries the witness's state without requesting its vote. */
     public static final long POLL = 0;
@@ -33,6 +35,7 @@ public sealed interface WitnessMessage extends Message {
       Require.term(term, "term");
       Require.nonNegative(leaseMs, "leaseMs");
       Require.present(version, "version");
+      Require.nameOrNull(stopDigest, "stopDigest");
     }
   }
 
@@ -47,6 +50,7 @@ public sealed interface WitnessMessage extends Message {
    * @param holder the member that last held the vote; null if none
    * @param heldMs the holder's remaining lease, in ms; 0 if another member could get the vote
    * @param minVersion the minimum configuration version required to get the vote
+   * @param stopDigest the digest that was stored with {@code minVersion}, or null
    */
   record WitnessVoteResponse(
       String witness,
@@ -56,7 +60,8 @@ public sealed interface WitnessMessage extends Message {
       long votedTerm,
       String holder,
       long heldMs,
-      ConfigurationVersion minVersion)
+      ConfigurationVersion minVersion,
+      String stopDigest)
       implements WitnessMessage {
     public WitnessVoteResponse {
       Require.name(witness, "witness");

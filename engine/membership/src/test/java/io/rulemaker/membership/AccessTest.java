@@ -170,6 +170,8 @@ class AccessTest {
         new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
     commands.put("remove a member: ", new Command.RemoveMember("c"));
     commands.put("recover: ", new Command.Recover());
+    commands.put("leave: ", new Command.Leave("c"));
+    commands.put("stop the cluster: ", new Command.StopCluster());
     commands.put("confirm a change: ", new Command.ConfirmChange());
     commands.put("enable a policy: ", new Command.EnablePolicy("site.drl"));
     commands.put("collect diagnostics: ", new Command.GetDiagnostics("c", 0, 1, 0));

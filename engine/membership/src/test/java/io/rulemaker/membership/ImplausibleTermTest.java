@@ -27,7 +27,8 @@ class ImplausibleTermTest {
     sendFromAll(cluster, new MemberMessage.Hello("c#1", HUGE, ConfigurationVersion.OLDEST, null));
     sendFromAll(cluster, new MemberMessage.VoteRejection(1, HUGE, null, "no"));
     sendFromAll(cluster, new MemberMessage.VoteRequest(1, document));
-    WitnessVoteResponse answer = new WitnessVoteResponse("w", 1, 0, null, HUGE, null, 0, document);
+    WitnessVoteResponse answer =
+        new WitnessVoteResponse("w", 1, 0, null, HUGE, null, 0, document, null);
     cluster.machines.values().forEach(each -> each.step(new MemberInput.WitnessResponded(answer)));
     assertSurvivesElections(cluster, 1L << 20);
   }
@@ -52,11 +53,11 @@ class ImplausibleTermTest {
     Witness witness = new Witness(Witness.WitnessState.blank("w"), 0);
     ConfigurationVersion document = new ConfigurationVersion(0, HUGE, 1, 0);
     witness.response(
-        new WitnessVoteRequest("a", HUGE, 1_000, ConfigurationVersion.OLDEST, null, 0),
+        new WitnessVoteRequest("a", HUGE, 1_000, ConfigurationVersion.OLDEST, null, 0, null),
         0,
         ballot -> {});
     witness.response(
-        new WitnessVoteRequest("a", 64, 1_000, document, document, 0), 0, ballot -> {});
+        new WitnessVoteRequest("a", 64, 1_000, document, document, 0, null), 0, ballot -> {});
     assertEquals(Witness.WitnessState.blank("w"), witness.ballot());
   }
 

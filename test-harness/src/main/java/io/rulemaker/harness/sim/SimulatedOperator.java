@@ -297,9 +297,14 @@ final class SimulatedOperator {
         });
   }
 
-  /** Requests a graceful shutdown of a node. */
+  /** Requests a graceful shutdown of a node, forced or not, or sometimes of the whole cluster. */
   void shutDown(SimulatedMachine machine) {
-    if (machine != spared) {
+    long variant = cluster.time().nowMs() % 6;
+    if (variant == 0 && spared == null) {
+      ask("stop the cluster", new Command.StopCluster(), reply -> {});
+    } else if (variant == 1 && machine != spared) {
+      ask("leave " + machine.name(), new Command.Leave(machine.name()), reply -> {});
+    } else if (machine != spared) {
       injectEvent(new Event.ShutdownRequested(machine.name()));
     }
   }

@@ -49,6 +49,9 @@ class OperatorCoverageTest {
               "It polls in real time. MembershipChanger sends RemoveMember."),
           entry(
               "MemberChanges.recover", "It polls in real time. BackupRestoreDrill sends Recover."),
+          entry(
+              "MemberChanges.stopCluster",
+              "It polls in real time. SimulatedOperator sends StopCluster."),
           entry("MemberChanges.setAddresses", "Simulated members have no addresses."),
           entry("WatchdogChanges.enable", QUERIES_DEVICES),
           entry("WatchdogChanges.disable", QUERIES_DEVICES),

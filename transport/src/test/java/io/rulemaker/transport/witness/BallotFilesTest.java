@@ -23,7 +23,7 @@ class BallotFilesTest {
   @Test
   void readsAndWritesGoldenFile() throws IOException {
     WitnessState vote =
-        new WitnessState("5f3a", 129, "web1", 2_000, new ConfigurationVersion(0, 65, 7, 0));
+        new WitnessState("5f3a", 129, "web1", 2_000, new ConfigurationVersion(0, 65, 7, 0), "9c1e");
     BallotFiles files = new BallotFiles(directory);
     files.write("demo", vote);
     VOTE.assertMatches(Files.readString(directory.resolve("demo.json")).strip().getBytes(UTF_8));
@@ -39,7 +39,7 @@ class BallotFilesTest {
   }
 
   private static WitnessState vote(long term, String holder) {
-    return new WitnessState("5f3a", term, holder, 2_000, ConfigurationVersion.OLDEST);
+    return new WitnessState("5f3a", term, holder, 2_000, ConfigurationVersion.OLDEST, "9c1e");
   }
 
   @Test

@@ -102,7 +102,7 @@ class WitnessServerTest {
       WitnessVoteResponse answer = null;
       // Retry, because a request that cannot be sent immediately is dropped.
       while (answer == null) {
-        link.ask(address, new WitnessVoteRequest(node, term, LEASE_MS, version, null, term));
+        link.ask(address, new WitnessVoteRequest(node, term, LEASE_MS, version, null, term, null));
         answer = awaitResponse(term, 700);
       }
       return answer;
@@ -158,7 +158,7 @@ class WitnessServerTest {
       Path files = directory.resolve("b");
       Files.move(files, directory.resolve("gone"));
       ConfigurationVersion version = new ConfigurationVersion(0, 0, 1, 0);
-      a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, version, null, 128));
+      a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, version, null, 128, null));
       assertNull(a.awaitResponse(128, 1_000));
     }
   }

@@ -7,6 +7,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
@@ -73,9 +74,10 @@ import picocli.CommandLine.Option;
       "77:the join code was already used or has expired",
       "78:node.yaml is invalid",
       "102:cannot connect to the node service",
+      "106:the cluster has no quorum",
       "107:the operation is unsafe and was not confirmed",
       "108:this host is already a member, or the object already exists",
-      "124:some hosts did not join, or did not replace their keys, in time"
+      "124:some hosts did not join, stop or replace their keys in time"
     })
 public final class ClusterCommand {
   @Mixin private NodeConfigOption nodeConfig;
@@ -105,13 +107,31 @@ public final class ClusterCommand {
       description =
           "Move all resources off this host and stop its node service. The host remains a member"
               + " and rejoins as soon as the service is started.")
-  void leave(@Mixin Output output) throws CommandFailure {
+  void leave(
+      @Mixin Output output,
+      @Option(names = "--force", description = "Leave even if quorum is lost.") boolean force)
+      throws CommandFailure {
+    // An executor has no vote.
+    apply(MemberChanges.leave(config().node()), force || config().role().isExecutor(), output);
+  }
+
+  @Command(
+      name = "stop",
+      description =
+          "Stop all managed resources in order, then the node service on every connected host."
+              + " The cluster keeps its quorum until the end, so no watchdog resets a host.")
+  void stop(
+      @Mixin Output output,
+      @Option(names = "--all", required = true, description = "Stop all hosts.") boolean all)
+      throws CommandFailure {
+    apply(MemberChanges.stopCluster(), false, output);
+  }
+
+  private void apply(Change change, boolean force, Output output) throws CommandFailure {
     output.rejectXml();
-    NodeConfig config = config();
-    try (LiveConnection member = new SocketConnection(config.socket())) {
+    try (LiveConnection member = new SocketConnection(config().socket())) {
       ChangeResult result =
-          new Admin(member, Caller.local())
-              .apply(MemberChanges.leave(config.node()), ChangeOptions.DEFAULT);
+          new Admin(member, Caller.local()).apply(change, ChangeOptions.DEFAULT.withForce(force));
       output.show(result, result.messages());
     }
   }

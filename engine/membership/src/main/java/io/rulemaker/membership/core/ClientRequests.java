@@ -4,6 +4,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class ClientRequests {
   private final Outbox out;
   private final ForwardIds ids;
   private final Map<Long, Command> pending = new LinkedHashMap<>();
+  private final Map<Long, Runnable> onSuccess = new HashMap<>();
 
   public ClientRequests(Outbox out, String instance) {
     this.out = out;
@@ -30,6 +32,11 @@ public final class ClientRequests {
   public Consumer<Reply> register(long request, Command command) {
     pending.put(request, command);
     return reply -> complete(request, reply);
+  }
+
+  /** Runs a callback if a request is answered with {@link Reply.Done}. */
+  public void whenDone(long request, Runnable callback) {
+    onSuccess.put(request, callback);
   }
 
   public void forward(long request, Command command, String leader) {
@@ -56,6 +63,10 @@ public final class ClientRequests {
   /** Replies to a client, whether or not its request is pending. */
   public void reply(long request, Reply reply) {
     pending.remove(request);
+    Runnable callback = onSuccess.remove(request);
+    if (callback != null && reply instanceof Reply.Done) {
+      callback.run();
+    }
     out.add(new MemberOutput.ClientResponse(request, reply));
   }
 

@@ -1,7 +1,9 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
@@ -9,10 +11,15 @@ import io.rulemaker.membership.Voting.WitnessVerdict;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
@@ -63,6 +70,7 @@ public final class WitnessVote {
   private long waitingSinceMs = -1;
 
   private ConfigurationVersion minVersion;
+  private String stopDigest;
 
   public WitnessVote(LocalNode self, Outbox out, Disk disk, MemberView view, Quorum quorum) {
     this.self = self;
@@ -115,9 +123,10 @@ public final class WitnessVote {
 
   private void requestVote(long inTerm, long forMs) {
     if (address() != null) {
-      ConfigurationVersion version = disk.version();
+
       WitnessVoteRequest request =
-          new WitnessVoteRequest(self.name(), inTerm, forMs, version, minVersion, self.nowMs());
+          new WitnessVoteRequest(
+              self.name(), inTerm, forMs, version(), minVersion, self.nowMs(), stopDigest);
       out.add(new MemberOutput.SendToWitness(address(), request));
     }
   }
@@ -130,6 +139,30 @@ public final class WitnessVote {
       nextPollMs = self.nowMs() + leaseMs();
       requestVote(WitnessVoteRequest.POLL, 0);
     }
+  }
+
+  /** Returns the newest version of the CIB whose content this member has. */
+  private ConfigurationVersion version() {
+    return confirmsStopAfter(disk.durable()) ? observed.minVersion() : disk.version();
+  }
+
+  /** Returns whether the witness's CIB differs from an older one only in that no member is up. */
+  public boolean confirmsStopAfter(MemberDocument older) {
+    return observed != null
+        && ConfigurationVersion.of(older).compareTo(observed.minVersion()) < 0
+        && digestOf(older.cib()).equals(observed.stopDigest());
+  }
+
+  /** Digests the root of a CIB, which identifies its configuration, without the member states. */
+  private String digestOf(Element cib) {
+    Element root = cib.copyWithoutChildren().set("num_updates", null);
+    Set<String> executors = new HashSet<>(PossiblyActiveNodes.of(cib));
+    executors.removeAll(quorum.membersOf(cib).names());
+    PossiblyActiveNodes.write(root, executors);
+    PossiblyActiveNodes.writeStopped(root, Set.of());
+    Map<String, String> sorted = new TreeMap<>();
+    root.forEachAttribute(sorted::put);
+    return UUID.nameUUIDFromBytes(sorted.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }
 
   /** Returns how the witness would vote if the other member failed; null without a witness. */
@@ -146,7 +179,7 @@ public final class WitnessVote {
     if (!quorum.voters().members().contains(Voters.witness(observed.witness()))) {
       return WitnessVerdict.NOT_A_VOTER;
     }
-    boolean outdated = disk.version().compareTo(observed.minVersion()) < 0;
+    boolean outdated = version().compareTo(observed.minVersion()) < 0;
     return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
   }
 
@@ -263,9 +296,13 @@ public final class WitnessVote {
    * Returns whether the witness has granted its vote in this term and persisted this configuration
    * version as the minimum for future votes. The first call for a version sends the request.
    */
-  public boolean hasStoredVersion(ConfigurationVersion version, long inTerm) {
+  public boolean hasStoredVersion(Element cib, long inTerm) {
+    ConfigurationVersion version = ConfigurationVersion.of(new MemberDocument(0, inTerm, cib));
     if (!version.equals(minVersion)) {
       minVersion = version;
+      Set<String> members = quorum.membersOf(cib).names();
+      stopDigest =
+          Collections.disjoint(PossiblyActiveNodes.of(cib), members) ? digestOf(cib) : null;
       requestVote(inTerm);
     }
     return holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;

@@ -22,6 +22,7 @@ import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Executes the commands that clients send to the leader. */
@@ -105,6 +106,10 @@ public final class CommandHandler {
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
+    } else if (command instanceof Command.Leave) {
+      leave(node, client);
+    } else if (command instanceof Command.StopCluster) {
+      stopCluster(client);
     } else if (command instanceof Command.GetRecording record) {
       client.accept(recordedSteps(record));
     } else {
@@ -152,6 +157,26 @@ public final class CommandHandler {
 
   private static Reply invalid(String reason) {
     return new Reply.Refused(Kind.INVALID, reason);
+  }
+
+  private void leave(String node, Consumer<Reply> client) {
+    if (registry.leaveRequests().isNeededForQuorum(node)) {
+      client.accept(new Reply.Refused(Kind.NO_QUORUM, "the other nodes would lose quorum"));
+    } else {
+      inject(new Event.ShutdownRequested(node), client);
+    }
+  }
+
+  /** Requests all shutdowns in one step, so that resources stop in order and none moves. */
+  private void stopCluster(Consumer<Reply> client) {
+    if (!term.quorate()) {
+      String reason = "this partition has no quorum; run 'rulemaker cluster leave' on each host";
+      client.accept(new Reply.Refused(Kind.NO_QUORUM, reason));
+      return;
+    }
+    Set<String> nodes = registry.leaveRequests().stayingNodes();
+    client.accept(new Reply.Done(""));
+    loop.submit(nodes.stream().<Event>map(Event.ShutdownRequested::new).toList());
   }
 
   private void inject(Event event, Consumer<Reply> client) {

@@ -47,9 +47,6 @@ public final class ControlLoop {
   private final HolderResolver holders;
   private final Holdings localHoldings;
 
-  /** The {@code LetLeave} effects that are deferred until all voter changes are complete. */
-  private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
-
   ControlLoop(
       LeaderContext leader,
       ActionDispatcher dispatcher,
@@ -101,7 +98,7 @@ public final class ControlLoop {
       registry.recordDown(fencing.request().target());
     }
     return event instanceof Event.MembershipChanged change
-        ? registry.awaited().complete(change)
+        ? registry.awaited().complete(registry.withStoppedMembers(change))
         : event;
   }
 
@@ -198,7 +195,7 @@ public final class ControlLoop {
       dispatcher.fence(action);
     } else if (effect instanceof Effect.LetLeave permission) {
       if (!holders.awaitsProbe(permission.node())) {
-        pendingLeaves.add(permission);
+        registry.leaveRequests().permit(permission);
         advanceMembership();
       }
     } else if (effect instanceof Effect.SetTimer timer) {
@@ -207,6 +204,7 @@ public final class ControlLoop {
       control.note(note.text());
     } else if (effect instanceof Effect.Decided decided) {
       registry.barrier().forgetExpired();
+      registry.leaveRequests().forgetPermissions();
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
     } else if (effect instanceof Effect.TransitionEnded ended) {
@@ -277,9 +275,7 @@ public final class ControlLoop {
         memberChanges.advanceRemoval(member).ifPresent(this::submit);
       }
     }
-    List<Effect.LetLeave> due = List.copyOf(pendingLeaves);
-    pendingLeaves.clear();
-    for (Effect.LetLeave permission : due) {
+    for (Effect.LetLeave permission : registry.leaveRequests().drainPermissions()) {
       if (permission.node().equals(self.name())) {
         handleLeaveRequest(self.name(), self.instance(), localHoldings.all());
       } else {
@@ -291,8 +287,8 @@ public final class ControlLoop {
   /** Handles a follower's request to leave, which it repeats until it gets a response. */
   void handleLeaveRequest(String node, String instance, List<Hold> holds) {
     if (instance.equals(term.followers().instance(node))) {
-      registry.guard().recordLeft(node, holds);
-      registry.leaveRequests().add(node);
+      registry.recordLeft(node, holds);
+      term.whenLeaseValid(this::publish);
       promises.withdrawIfLeftRunning(node);
       updateRegistry();
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Computes the status changes made by a controller step, so that only the delta is sent. The
@@ -46,6 +47,7 @@ public final class StatusPublisher {
 
   private List<Reply.Fencing> fencings;
   private Reply.Findings findings;
+  private Supplier<String> stops = () -> null;
 
   /** The revision of the event history at the last comparison; null before the first. */
   private Integer eventsRevision;
@@ -78,6 +80,10 @@ public final class StatusPublisher {
   public long lastProcessedReport(String node, String instance) {
     ReportAck last = acknowledgements.get(node);
     return last != null && last.instance().equals(instance) ? last.number() : 0;
+  }
+
+  public void publishStopsFrom(Supplier<String> source) {
+    stops = source;
   }
 
   public Notes notes() {
@@ -147,7 +153,7 @@ public final class StatusPublisher {
 
   private StatusUpdate compare(
       Element cib, Collection<Element> modified, List<String> removed, boolean settled) {
-    Element rootNow = new Element("root");
+    Element rootNow = new Element("root").set(StatusReplica.STOPS, stops.get());
     ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
     List<NodeChange> nodes = modified.stream().map(this::compare).filter(Objects::nonNull).toList();
     Element tickets = cib.child("status").child("tickets");

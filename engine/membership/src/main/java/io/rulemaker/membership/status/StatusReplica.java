@@ -23,6 +23,8 @@ import java.util.Optional;
  * Its elements are shared with messages, so they are replaced rather than modified.
  */
 public final class StatusReplica {
+  /** The root attribute of the status that lists the clean stops that no quorum has stored. */
+  public static final String STOPS = "uncommitted-stops";
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
 
@@ -259,6 +261,7 @@ public final class StatusReplica {
   public static CibVersion applyRoot(Element root, Element cib) {
     CibVersion stored = CibVersion.of(cib);
     root.forEachAttribute(cib::set);
+    cib.set(STOPS, null);
     if (!stored.configuration().equals(CibVersion.of(cib).configuration())) {
       // The status belongs to another configuration version. Keep the CIB's own version, or an old
       // configuration could appear to be the newest.

@@ -18,7 +18,6 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
-import io.rulemaker.scheduler.config.ClusterProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -75,7 +74,8 @@ final class ClientHandler {
               reply -> new MemberOutput.ClientResponse(request, reply)));
     } else if (command instanceof Command.Recover) {
       disasterRecovery.run(reply -> requests.reply(request, reply));
-    } else if (command.requestsShutdownOf(self.name())) {
+    } else if (command.requestsShutdownOf(self.name())
+        || command.equals(new Command.Leave(self.name()))) {
       shutDown(request, command);
     } else {
       passToLeader(request, command);
@@ -92,10 +92,17 @@ final class ClientHandler {
           neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");
       return;
     }
-    self.requestShutdown();
-    ClusterProperties options = self.options(disk.durable().cib());
-    out.timer(Timers.ESCALATION, options.shutdownEscalationMs());
+    if (command instanceof Command.Leave) {
+      requests.whenDone(request, this::beginShutdown);
+    } else {
+      beginShutdown();
+    }
     passToLeader(request, command);
+  }
+
+  private void beginShutdown() {
+    self.requestShutdown();
+    out.timer(Timers.ESCALATION, self.options(disk.durable().cib()).shutdownEscalationMs());
   }
 
   private void passToLeader(long request, Command command) {

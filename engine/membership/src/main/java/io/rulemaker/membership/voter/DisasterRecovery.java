@@ -1,5 +1,7 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
@@ -12,6 +14,7 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -44,7 +47,9 @@ record DisasterRecovery(
     view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
-    disk.store(term, disk.durable().cib(), problem -> {});
+    Element cib = disk.durable().cib().copy();
+    PossiblyActiveNodes.writeStopped(cib, List.of()); // They may have rejoined in a lost version.
+    disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
   }
 

@@ -28,9 +28,15 @@ public final class Witness {
    * @param holder the member that last held the vote; null if none has
    * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
    * @param kept the version of the last configuration committed with this vote
+   * @param stopDigest the digest of that configuration if it lists no member as up; otherwise null
    */
   public record WitnessState(
-      String witness, long term, String holder, long leaseMs, ConfigurationVersion kept) {
+      String witness,
+      long term,
+      String holder,
+      long leaseMs,
+      ConfigurationVersion kept,
+      String stopDigest) {
     public WitnessState {
       Require.name(witness, "witness");
       Require.term(term, "term");
@@ -40,7 +46,7 @@ public final class Witness {
 
     /** Returns the state of a witness that has never voted. */
     public static WitnessState blank(String witness) {
-      return new WitnessState(witness, 0, null, 0, ConfigurationVersion.OLDEST);
+      return new WitnessState(witness, 0, null, 0, ConfigurationVersion.OLDEST, null);
     }
   }
 
@@ -90,7 +96,8 @@ public final class Witness {
         ballot.term(),
         ballot.holder(),
         Math.max(0, heldUntilMs - nowMs),
-        ballot.kept());
+        ballot.kept(),
+        ballot.stopDigest());
   }
 
   /** Checks a state before it is persisted. */
@@ -115,7 +122,8 @@ public final class Witness {
         request.term(),
         request.node(),
         leaseMs,
-        newer ? request.minVersion() : ballot.kept());
+        newer ? request.minVersion() : ballot.kept(),
+        newer ? request.stopDigest() : ballot.stopDigest());
   }
 
   public WitnessState ballot() {

@@ -58,6 +58,7 @@ public record LeaderContext(
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
+    publisher.publishStopsFrom(registry.stopped()::uncommittedStops);
     WatchdogPromises promises =
         new WatchdogPromises(member, term, committed, control, registry.guard());
     return new LeaderContext(

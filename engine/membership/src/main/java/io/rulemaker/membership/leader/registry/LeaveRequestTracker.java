@@ -1,37 +1,109 @@
 package io.rulemaker.membership.leader.registry;
 
+import io.rulemaker.controller.Effect;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
  * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
  * no managed resources and accept no further actions. Such a node may exit once the CIB no longer
- * lists it as up, so that no leader fences it.
+ * lists it as up, so that no leader fences it. Members that leave together keep their quorum until
+ * all of them can exit.
  */
 public final class LeaveRequestTracker {
   private final LocalNode self;
   private final Outbox out;
+  private final Quorum quorum;
   private final Term term;
+  private final LeaderController control;
   private final CommittedCib committed;
   private final Set<String> nodes = new HashSet<>();
   private boolean canExit;
 
-  public LeaveRequestTracker(LocalNode self, Outbox out, Term term, CommittedCib committed) {
-    this.self = self;
-    this.out = out;
+  /** The permissions to leave that have not been sent yet, by node name. */
+  private final Map<String, Effect.LetLeave> permissions = new LinkedHashMap<>();
+
+  /** The followers that were sent their permission. */
+  private final Set<String> permitted = new HashSet<>();
+
+  LeaveRequestTracker(
+      MemberContext member, Term term, CommittedCib committed, LeaderController control) {
+    this.self = member.self();
+    this.out = member.out();
+    this.quorum = member.quorum();
     this.term = term;
     this.committed = committed;
+    this.control = control;
   }
 
-  public void add(String node) {
+  public void permit(Effect.LetLeave permission) {
+    if (term.followers().has(permission.node())) {
+      permissions.put(permission.node(), permission);
+    }
+  }
+
+  /** Drops the unsent permissions that a new decision either repeats or postpones. */
+  public void forgetPermissions() {
+    permissions.keySet().removeAll(control.nodesShuttingDown());
+  }
+
+  /** Returns the permissions to send, unless a node that is still stopping needs those votes. */
+  public List<Effect.LetLeave> drainPermissions() {
+    Set<String> ready = new HashSet<>(permitted);
+    ready.addAll(permissions.keySet());
+    Set<String> leaving = permissions.isEmpty() ? Set.of() : control.nodesShuttingDown();
+    if (term.quorate()
+        && leaving.stream().anyMatch(node -> term.followers().has(node) && !ready.contains(node))
+        && (leaving.containsAll(term.followers().names()) || !hasQuorumWithout(ready))) {
+      return List.of();
+    }
+    List<Effect.LetLeave> due = List.copyOf(permissions.values());
+    permitted.addAll(ready);
+    permissions.clear();
+    return due;
+  }
+
+  private boolean hasQuorumWithout(Set<String> leaving) {
+    Set<String> votes = term.votesOf(term.followers().names());
+    votes.removeAll(leaving);
+    return quorum.isQuorum(votes);
+  }
+
+  /** Returns the members and executors that follow and were not asked to shut down. */
+  public Set<String> stayingNodes() {
+    Set<String> staying = new TreeSet<>(term.followers().names());
+    staying.addAll(term.followers().executors());
+    staying.removeAll(control.nodesShuttingDown());
+    return staying;
+  }
+
+  /** Returns whether the nodes that stay would lose their quorum if a member left too. */
+  public boolean isNeededForQuorum(String node) {
+    Set<String> staying = stayingNodes();
+    Set<String> leaving = control.nodesShuttingDown();
+    leaving.add(node);
+    // With allow_downscale, its vote is no longer expected when it leaves.
+    boolean expected = quorum.counter().wanted(term.followers().names(), leaving, 0).contains(node);
+    boolean othersStay = staying.remove(node) && !staying.isEmpty();
+    return term.quorate() && expected && othersStay && !hasQuorumWithout(leaving);
+  }
+
+  void add(String node) {
     if (nodes.add(node) && node.equals(self.name())) {
       // The timer lets this node exit even if the updated node list cannot be persisted.
       out.timer(Timers.LEAVE_REQUEST, 2 * self.lossDetectionMs());
@@ -49,6 +121,8 @@ public final class LeaveRequestTracker {
   /** Forgets a node that has exited or restarted. */
   public void forget(String node) {
     nodes.remove(node);
+    permissions.remove(node);
+    permitted.remove(node);
   }
 
   /** Returns whether the leader's own node may exit. */
@@ -65,6 +139,10 @@ public final class LeaveRequestTracker {
   public void releaseUnlisted(
       boolean soleWriter, boolean replicationIdle, Predicate<String> isCommitted) {
     boolean canWrite = term.quorate() && soleWriter;
+    boolean uncommitted = !Collections.disjoint(committed.activeNodes(), permitted);
+    if (canWrite && uncommitted && !hasQuorumWithout(permitted)) {
+      return; // The first to exit could prevent the commit for the others.
+    }
     for (String node : List.copyOf(nodes)) {
       if (canWrite && (!replicationIdle || committed.activeNodes().contains(node))) {
         continue;

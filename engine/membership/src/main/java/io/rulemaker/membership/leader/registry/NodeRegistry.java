@@ -1,6 +1,9 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.status.StatusDocument;
@@ -17,6 +20,7 @@ import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -37,6 +41,7 @@ public final class NodeRegistry {
   private final LeaveRequestTracker leaveRequests;
   private final ExclusionGuard guard;
   private final AwaitedExecutors awaited;
+  private final StoppedMembers stopped;
 
   /** The monotonic time at which a member was last confirmed down in this term, in ms. */
   private long memberDownMs = Long.MIN_VALUE;
@@ -54,7 +59,8 @@ public final class NodeRegistry {
     this.committed = committed;
     this.control = control;
     this.barrier = new RegistrationBarrier(view, term, control);
-    this.leaveRequests = new LeaveRequestTracker(member.self(), member.out(), term, committed);
+    this.leaveRequests = new LeaveRequestTracker(member, term, committed, control);
+    this.stopped = new StoppedMembers(member, committed, start);
     this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.COMMITTED));
     start.unconfirmedNodes().forEach(guard::recordUnknown);
     this.awaited = new AwaitedExecutors(member, term, control, guard, start);
@@ -75,6 +81,43 @@ public final class NodeRegistry {
   /** Records what a member that has become a follower may be running. */
   public void admit(String node, FetchResponse state) {
     guard.admit(node, state.vote().instance(), state.lastReport(), state.holds());
+    stopped.recordJoin(node, state.vote().recovering());
+  }
+
+  public StoppedMembers stopped() {
+    return stopped;
+  }
+
+  /** Records that a node accepts no more actions, and leaves the given resources running. */
+  public void recordLeft(String node, List<Hold> holds) {
+    guard.recordLeft(node, holds);
+    leaveRequests.add(node);
+    if (view.isMember(node) && guard.contact(node) == null) {
+      stopped.recordStop(node);
+    }
+  }
+
+  /** Makes the first event with quorum report the members that had stopped before this term. */
+  public MembershipChanged withStoppedMembers(MembershipChanged change) {
+    if (!change.quorate() || !term.quorate()) {
+      return change;
+    }
+    List<String> lost = new ArrayList<>(change.lost());
+    Set<String> left = new LinkedHashSet<>(change.left());
+    for (String node : stopped.drainInherited()) {
+      recordDown(node);
+      if (lost.remove(node) || !isExpectedDown(node)) {
+        left.add(node);
+      }
+    }
+    return new MembershipChanged(
+        change.leader(), change.joined(), lost, List.copyOf(left), true, change.histories());
+  }
+
+  private boolean isExpectedDown(String node) {
+    return StatusDocument.stateOf(control.cib(), node)
+        .filter(state -> "down".equals(state.get("expected")))
+        .isPresent();
   }
 
   public RegistrationBarrier barrier() {
@@ -92,6 +135,7 @@ public final class NodeRegistry {
     names.addAll(guard.nodes(Contact.LOST));
     names.addAll(guard.nodes(Contact.AWAITED));
     names.removeIf(leaveRequests::has);
+    names.removeAll(stopped.names());
     return names;
   }
 
@@ -126,12 +170,8 @@ public final class NodeRegistry {
   public boolean othersAreDown() {
     Set<String> others = new HashSet<>(quorum.counter().established());
     others.removeAll(term.followers().names());
-    for (Element state : StatusDocument.statesOf(control.cib())) {
-      if ("down".equals(state.get("expected"))) {
-        others.remove(state.get("uname"));
-      }
-    }
-    return others.isEmpty();
+    return others.stream()
+        .allMatch(node -> isExpectedDown(node) && guard.contact(node) != Contact.LOST);
   }
 
   /**

@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
- * running resources, the {@link Holder#COMMITTED} holders, the watchdog promises, the policy
- * record, the tickets and the {@link MissedMembers}.
+ * running resources, the stopped members, the {@link Holder#COMMITTED} holders, the watchdog
+ * promises, the policy record, the tickets and the {@link MissedMembers}.
  */
 final class LeaderRecords {
   private final LocalNode self;
@@ -51,6 +51,7 @@ final class LeaderRecords {
   /** Writes all records except the tickets. */
   void writeTo(Element cib) {
     PossiblyActiveNodes.write(cib, registry.nodesToRegister());
+    PossiblyActiveNodes.writeStopped(cib, registry.stopped().names());
     Holder.write(cib, Holder.COMMITTED, registry.holdersToCommit());
     WatchdogPromise.writeAll(cib, promises.promisesToPersist());
     policies.known().writeTo(cib);
@@ -69,6 +70,7 @@ final class LeaderRecords {
 
   void handleCommit(Set<String> storedBy) {
     upToDate = storedBy;
+    registry.stopped().handleCommit();
     tickets = TicketRecord.of(committed.cib());
   }
 
@@ -76,6 +78,8 @@ final class LeaderRecords {
   boolean areCommitted() {
     Set<String> nodes = registry.nodesToRegister();
     return nodes.equals(committed.activeNodes())
+        && registry.stopped().awaitingCommit().isEmpty()
+        && registry.stopped().names().equals(PossiblyActiveNodes.stopped(committed.cib()))
         && registry.holdersToCommit().equals(Holder.read(committed.cib(), Holder.COMMITTED))
         && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
         && tickets

@@ -15,6 +15,7 @@ import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.registry.StoppedMembers;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
@@ -39,6 +40,7 @@ public final class Replication {
   private final CommittedCib committed;
   private final LeaderController control;
   private final LeaderRecords records;
+  private final StoppedMembers stopped;
   private final Housekeeping housekeeping;
   private final DocumentBuilder builder;
   private final WriteQuorum writeQuorum;
@@ -61,6 +63,7 @@ public final class Replication {
     this.committed = leader.committed();
     this.control = leader.control();
     this.records = new LeaderRecords(leader);
+    this.stopped = leader.registry().stopped();
     this.housekeeping = new Housekeeping(leader);
     this.builder =
         new DocumentBuilder(
@@ -232,6 +235,7 @@ public final class Replication {
     boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();
     return own
         && records.keepsStoredPromise(node)
+        && !stopped.awaitingCommit().contains(node)
         && committed.activeNodes().contains(node)
         && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
   }

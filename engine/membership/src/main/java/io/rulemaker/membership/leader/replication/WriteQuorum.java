@@ -2,8 +2,6 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Voters;
-import io.rulemaker.controller.port.MemberDocument;
-import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.control.LeaderController;
@@ -55,8 +53,7 @@ record WriteQuorum(
     // followers must store the CIB first.
     return byAll
         && isQuorum(term.votesOf(storedBy), quorum.votersOf(cib))
-        && witness.hasStoredVersion(
-            ConfigurationVersion.of(new MemberDocument(0, term.number(), cib)), term.number());
+        && witness.hasStoredVersion(cib, term.number());
   }
 
   private boolean isQuorum(Collection<String> votes, Voters after) {
