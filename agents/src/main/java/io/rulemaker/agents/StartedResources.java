@@ -1,9 +1,8 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.cib.value.InstanceIds;
-
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Hold;

@@ -1,9 +1,10 @@
 package io.rulemaker.node.execution;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.agents.StartedResourceStore;
+import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.transport.VersionedJson;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -25,7 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class StartedFiles implements StartedResourceStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
 
-  private static final ObjectMapper JSON = WireFormat.mapperBuilder().build();
+  private static final VersionedJson JSON =
+      new VersionedJson(
+          new FormatVersion("start parameters", 1), WireFormat.mapperBuilder().build());
 
   private final Path directory;
 
@@ -55,7 +58,7 @@ public final class StartedFiles implements StartedResourceStore {
 
   private HeldResource read(Path file) throws IOException {
     try {
-      return JSON.readValue(Files.readAllBytes(file), HeldResource.class);
+      return JSON.read(Files.readAllBytes(file), HeldResource.class);
     } catch (IOException e) {
       throw new IOException(
           ("Cannot read the start parameters in '%s': %s. Run the release that wrote the file,"
@@ -67,7 +70,7 @@ public final class StartedFiles implements StartedResourceStore {
 
   @Override
   public void keep(HeldResource started) throws IOException {
-    Path draft = Files.write(directory.resolve("draft"), JSON.writeValueAsBytes(started));
+    Path draft = Files.write(directory.resolve("draft"), JSON.write(started));
     Files.move(draft, file(started.hold().resource()), StandardCopyOption.ATOMIC_MOVE);
   }
 

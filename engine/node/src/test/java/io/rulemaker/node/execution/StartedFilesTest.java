@@ -41,7 +41,7 @@ class StartedFilesTest {
 
   /** A node that ignored the record would disarm its watchdog while the resource is running. */
   @ParameterizedTest
-  @ValueSource(strings = {"{\"schema\":2}", "{\"schema\":1,\"body\":{\"is\":\"Future\"}}", "{"})
+  @ValueSource(strings = {"{\"format\":2}", "{\"format\":1,\"body\":{\"is\":\"Future\"}}", "{"})
   void rejectsUnreadableRecord(String content) throws IOException {
     Path file = Files.writeString(directory.resolve("web.json"), content);
 
