@@ -18,6 +18,7 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +91,8 @@ public final class MemberChanges {
         throw TIMEOUT.exception(
             "Timed out: the cluster is still stopping. See 'rulemaker status' for the reason.");
       }
-      context.completed("Stopped all connected nodes. Unmanaged resources keep running.");
+      context.completed(
+          "Shut down the connected nodes; the local service has exited. Unmanaged resources keep running.");
     };
   }
 
@@ -104,6 +106,9 @@ public final class MemberChanges {
       }
       return false;
     } catch (AdminException e) {
+      if (e.getCause() != null && e.getCause().getCause() instanceof InterruptedIOException) {
+        throw e; // The service hangs.
+      }
       return e.kind() == AdminException.Kind.UNREACHABLE;
     }
   }

@@ -5,6 +5,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ProtocolException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -155,7 +156,9 @@ public final class LiveClient implements AutoCloseable {
     channel.keyFor(selector).interestOps(operation);
     long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
     if (leftMs <= 0 || selector.select(leftMs) == 0) {
-      throw failure("did not respond in time; the command may or may not have been executed", null);
+      throw failure(
+          "did not respond in time; the command may or may not have been executed",
+          new InterruptedIOException());
     }
     selector.selectedKeys().clear();
   }
