@@ -24,7 +24,8 @@ class LargeElectionLabTest {
   private static final int RUNS = Integer.getInteger("rulemaker.lab.runs", 1);
   private static final long HOLD_MS = 1000 * Long.getLong("rulemaker.lab.holdSeconds", 300);
   private static final long LIMIT_MS = 1000 * Long.getLong("rulemaker.lab.limitSeconds", 120);
-  private static final Set<String> RESOURCES = LargeCluster.resources("r", 300);
+  private static final Set<String> RESOURCES =
+      LargeCluster.resources("r", Integer.getInteger("rulemaker.lab.resources", 300));
 
   /** A term consists of an election round and the number of its candidate. */
   private static final int TERMS_PER_ROUND = Members.RANK_LIMIT;
