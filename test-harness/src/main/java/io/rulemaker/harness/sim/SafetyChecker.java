@@ -198,7 +198,7 @@ class SafetyChecker implements Watcher {
         && !isFrozenRecovery(service, action.request())) {
       needsQuorum(service, action.request().key() + " on " + action.node());
     } else if (message instanceof Effect.FenceNode action
-        && action.key() != null // A null key means that an operator requested the fencing.
+        && action.key().transition() >= 0 // An operator can fence without quorum.
         && !service.sees(action.request().target())) {
       // Without quorum a leader may fence only nodes of its own partition (F-10).
       needsQuorum(service, "the fencing of " + action.request().target());

@@ -20,11 +20,9 @@ public final class DuplicateFilter {
     return add(action.term() + " " + action.key() + " " + action.request().key());
   }
 
-  /**
-   * Records a fencing, and returns whether it is new. That of a client has no key, and always is.
-   */
+  /** Records a fencing, and returns whether it is new. */
   public boolean isNew(Effect.FenceNode action) {
-    return action.key() == null || add(action.term() + " " + action.key());
+    return add(action.term() + " " + action.key());
   }
 
   /**

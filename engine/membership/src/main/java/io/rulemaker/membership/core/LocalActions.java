@@ -45,7 +45,7 @@ public final class LocalActions {
 
   /**
    * Passes an action to the fencer, which uses the devices of the proposed CIB, or of the stored
-   * CIB if {@code proposed} is null. Ignores a duplicate of the controller's action.
+   * CIB if {@code proposed} is null. Ignores a duplicate.
    */
   public void fence(FenceNode action, Element proposed) {
     if (!received.isNew(action)) {

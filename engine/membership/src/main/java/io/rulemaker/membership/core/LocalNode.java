@@ -4,6 +4,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.LossDetection;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 
 /** This node's identity, the time of the current step, and the loss detection time. */
 public final class LocalNode {
@@ -99,5 +101,13 @@ public final class LocalNode {
   /** Returns whether a client requested this node's shutdown. */
   public boolean isLeaving() {
     return leaving;
+  }
+
+  /**
+   * Returns the ID in the keys of the actions that this node dispatches as the leader of a term.
+   */
+  public String controllerId(long term) {
+    return UUID.nameUUIDFromBytes((instance() + " " + term).getBytes(StandardCharsets.UTF_8))
+        .toString();
   }
 }

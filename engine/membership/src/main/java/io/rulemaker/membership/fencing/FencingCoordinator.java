@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
@@ -28,9 +29,6 @@ import java.util.function.Consumer;
  */
 public final class FencingCoordinator {
 
-  /** By how much a timer may appear to expire early, in ms. */
-  private static final long ROUNDING_MS = 2;
-
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
@@ -43,6 +41,7 @@ public final class FencingCoordinator {
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
   private boolean selfFenced;
+  private int unscheduled;
 
   public FencingCoordinator(MemberContext member, List<Fencing> before) {
     this.self = member.self();
@@ -71,7 +70,8 @@ public final class FencingCoordinator {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing =
-        new PendingFencing(self, disk.durable().cib(), action, origin, targetInstance, client);
+        new PendingFencing(
+            self, disk.durable().cib(), action, keyOf(action), origin, targetInstance, client);
     running.add(fencing);
     history.changed();
     dispatchToNext(fencing, fencers);
@@ -86,8 +86,10 @@ public final class FencingCoordinator {
     for (PendingFencing earlier : running) {
       if (earlier.covers(action.request(), targetInstance)
           && (earlier.isRecentClientRequest(self.nowMs())
-              || (earlier.isRepeatedBy(action.request(), disk.durable().cib())
-                  && ensureDelivery(earlier)))) {
+              || earlier.isRepeatedBy(action.request(), disk.durable().cib()))) {
+        if (!earlier.fencer.equals(self.name())) {
+          out.send(earlier.fencer, earlier.dispatched()); // The first message may have been lost.
+        }
         earlier.awaited = action;
         return true;
       }
@@ -96,15 +98,13 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Sends a fencing to its fencer again, in case it was lost. Returns false if that is not
-   * possible, because the fencer recognizes a duplicate only by its transition key.
+   * Returns the key that identifies a fencing in its result. One that no transition requested needs
+   * a key too, or the result of an equal request of an earlier term could complete it.
    */
-  private boolean ensureDelivery(PendingFencing fencing) {
-    boolean local = fencing.fencer.equals(self.name());
-    if (!local && fencing.action.key() != null) {
-      out.send(fencing.fencer, fencing.dispatched());
-    }
-    return local || fencing.action.key() != null;
+  private TransitionKey keyOf(FenceNode action) {
+    return action.key() != null
+        ? action.key()
+        : new TransitionKey(++unscheduled, -1, 0, self.controllerId(action.term()));
   }
 
   /**
@@ -120,7 +120,13 @@ public final class FencingCoordinator {
       FenceNode action, Element proposed, String targetInstance, Consumer<FencingResult> client) {
     PendingFencing fencing =
         new PendingFencing(
-            self, disk.durable().cib(), action, "a configuration change", targetInstance, client);
+            self,
+            disk.durable().cib(),
+            action,
+            keyOf(action),
+            "a configuration change",
+            targetInstance,
+            client);
     fencing.proposed = proposed;
     running.add(fencing);
     history.changed();
@@ -199,12 +205,7 @@ public final class FencingCoordinator {
     PendingFencing fencing = find(fencer, event);
     String target = event.request().target();
     boolean alive = fencer.equals(target) || (fencing != null && fencing.targetRestarted);
-    // Without a key, the result may be that of an equal request of an earlier term.
-    boolean early =
-        fencing != null
-            && event.key() == null
-            && self.nowMs() - fencing.startedMs + ROUNDING_MS < event.request().watchdogMs();
-    if (!alive && !early && (fencing == null || quorateSinceMs <= fencing.startedMs)) {
+    if (!alive && (fencing == null || quorateSinceMs <= fencing.startedMs)) {
       return event;
     }
     if (fencing != null) {
@@ -326,11 +327,7 @@ public final class FencingCoordinator {
 
   private PendingFencing find(String fencer, FencingFinished event) {
     for (PendingFencing fencing : running) {
-      boolean same =
-          fencing.action.key() == null
-              ? event.key() == null && event.request().equals(fencing.sent)
-              : fencing.action.key().equals(event.key());
-      if (same && fencer.equals(fencing.fencer)) {
+      if (fencing.key.equals(event.key()) && fencer.equals(fencing.fencer)) {
         return fencing;
       }
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 /** A fencing in progress. */
 public final class PendingFencing {
   final FenceNode action;
+  final TransitionKey key;
   final String targetInstance;
   final String origin;
   final Consumer<FencingResult> client;
@@ -62,11 +64,13 @@ public final class PendingFencing {
       LocalNode self,
       Element stored,
       FenceNode action,
+      TransitionKey key,
       String origin,
       String targetInstance,
       Consumer<FencingResult> client) {
     this.stored = stored;
     this.action = action;
+    this.key = key;
     this.origin = origin;
     this.targetInstance = targetInstance;
     this.client = client;
@@ -136,7 +140,7 @@ public final class PendingFencing {
 
   /** Returns the action for the current fencer. */
   FenceNode dispatched() {
-    return new FenceNode(action.key(), action.term(), sent);
+    return new FenceNode(key, action.term(), sent);
   }
 
   FencingRequest request() {

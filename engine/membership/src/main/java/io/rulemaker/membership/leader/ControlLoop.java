@@ -22,7 +22,6 @@ import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.leader.replication.VoterChanges;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.LossDetection;
-import java.util.ArrayList;
 import java.util.List;
 
 /**

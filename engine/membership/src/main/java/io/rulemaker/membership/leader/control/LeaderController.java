@@ -25,7 +25,6 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.transition.TransitionRun;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -82,8 +80,7 @@ public final class LeaderController {
     this.fencings = fencings;
     this.publisher = publisher;
     this.policies = policies;
-    byte[] instance = (self.instance() + " " + term.number()).getBytes(StandardCharsets.UTF_8);
-    String id = UUID.nameUUIDFromBytes(instance).toString();
+    String id = self.controllerId(term.number());
     Controller.Identity identity = new Controller.Identity(id, self.name(), term.number());
     this.controller = new Controller(this::beginDecision, member.rules(), identity, cib);
     this.recorder = new StreamRecorder(member, controller, term.number());

@@ -1,9 +1,6 @@
 package io.rulemaker.membership.leader.registry;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event.MembershipChanged;
-import io.rulemaker.scheduler.model.Holder;
-import io.rulemaker.scheduler.model.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.status.StatusDocument;

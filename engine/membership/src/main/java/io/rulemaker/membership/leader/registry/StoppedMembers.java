@@ -1,6 +1,5 @@
 package io.rulemaker.membership.leader.registry;
 
-import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.core.Disk;
@@ -10,6 +9,7 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
