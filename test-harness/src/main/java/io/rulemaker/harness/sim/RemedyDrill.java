@@ -32,6 +32,9 @@ final class RemedyDrill {
 
   private static final String RESOURCE = "drill";
 
+  /** How long the fault phase can still boot a machine or repair a device, and so end a block. */
+  private static final long PENDING_REPAIRS_MS = 60_000;
+
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final RandomChoices random;
@@ -57,6 +60,7 @@ final class RemedyDrill {
         || !random.percent(40)) {
       return false;
     }
+    cluster.pass(PENDING_REPAIRS_MS);
     target = random.pick(cluster.all());
     Contact contact = random.pick(List.of(Contact.LEFT, Contact.DOUBTFUL, Contact.LOST));
     edit(
@@ -124,7 +128,11 @@ final class RemedyDrill {
           edit.meta(RESOURCE, "requires", random.pick(List.of("nothing", "quorum", "fencing")));
         });
     await("a decision", this::isIdle);
-    edit(edit -> edit.property("stonith-enabled", "true"));
+    edit(
+        edit -> {
+          edit.property("stonith-enabled", "true");
+          edit.meta(RESOURCE, "requires", null);
+        });
   }
 
   private void follow(Holder holder, Remedy remedy) {
