@@ -48,7 +48,13 @@ public final class HolderFacts {
 
   /** Returns whether a node is lost, and its fencing has failed or is not planned. */
   public boolean isUnfenced(Node node) {
-    return !node.online() && holders.contains(Holder.ofAnything(node.name, Contact.LOST));
+    return !node.online()
+        && holders.stream()
+            .anyMatch(
+                each ->
+                    each.contact() == Contact.LOST
+                        && each.resource() == null
+                        && each.node().equals(node.name));
   }
 
   /** Returns the holders that no action can release. */
