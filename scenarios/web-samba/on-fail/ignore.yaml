@@ -7,5 +7,5 @@ steps:
     expect:
       stopped: [httpd]
       believed: {httpd: s1}
-      fail-count: {httpd: {s1: 0}}
+      fail-count: {httpd: {s1: 1}}
       nothing-moved: true

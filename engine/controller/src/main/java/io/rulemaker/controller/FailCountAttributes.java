@@ -26,10 +26,19 @@ public final class FailCountAttributes {
     this.policies = policies;
   }
 
-  /** Records a failed operation; the policies determine how much the fail count increases. */
+  /**
+   * Records a failed operation; the policies determine how much the fail count increases.
+   *
+   * @param repeated whether this is a later run of a recurring operation, which Pacemaker counts
+   *     even with {@code on-fail=ignore}
+   */
   void count(
-      Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
-    boolean ignored = "ignore".equals(request.meta().get("on_fail"));
+      Element nodeState,
+      OperationRequest request,
+      boolean repeated,
+      boolean startFailureIsFatal,
+      long nowSeconds) {
+    boolean ignored = !repeated && "ignore".equals(request.meta().get("on_fail"));
     EndedBadly failure =
         new EndedBadly(request.task(), request.recurring(), ignored, startFailureIsFatal);
     FailureCount count = policies.askOne(Phase.CONTROL, failure, FailureCount.class);

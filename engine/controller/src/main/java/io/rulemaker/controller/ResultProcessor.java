@@ -104,7 +104,7 @@ final class ResultProcessor {
       controller.transition().confirm(action.id());
       return;
     }
-    countFailure(request, step);
+    countFailure(request, /* repeated= */ false, step);
     controller.transition().fail(action.id());
     controller.requestDecision(DecisionCauses.of(request, result));
   }
@@ -141,9 +141,9 @@ final class ResultProcessor {
     return result.status() == ExecutionStatus.INVALID;
   }
 
-  private void countFailure(OperationRequest request, Step step) {
+  private void countFailure(OperationRequest request, boolean repeated, Step step) {
     boolean fatal = controller.settings().startFailureIsFatal();
-    failures.count(cib.nodeState(request.node()), request, fatal, step.nowSeconds());
+    failures.count(cib.nodeState(request.node()), request, repeated, fatal, step.nowSeconds());
   }
 
   /** Processes a changed result of a recurring operation, or a result that is no longer awaited. */
@@ -160,7 +160,7 @@ final class ResultProcessor {
       OperationHistoryWriter.recordForeign(cib, event, step.nowSeconds());
       recordEvent(event);
       if (!OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())) {
-        countFailure(request, step);
+        countFailure(request, request.recurring(), step);
       }
     }
     if (request.probes()) {
