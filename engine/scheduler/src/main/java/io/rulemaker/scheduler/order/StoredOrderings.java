@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.status.HolderFacts;
 import java.util.Collections;
 import java.util.List;
 
@@ -23,7 +24,24 @@ final class StoredOrderings {
   private StoredOrderings() {}
 
   static void apply(Cluster cluster) {
-    cluster.orderings.forEach(ordering -> apply(cluster, ordering));
+    HolderFacts holders = HolderFacts.of(cluster);
+    for (Ordering ordering : cluster.orderings) {
+      if (!isSatisfiedByHolder(holders, ordering)) {
+        apply(cluster, ordering);
+      }
+    }
+  }
+
+  /** Returns whether an active resource depends on one that a node has left running (ST-28c). */
+  private static boolean isSatisfiedByHolder(HolderFacts holders, Ordering ordering) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    return first != null
+        && then != null
+        && first.top() != then.top()
+        && then.seen.active()
+        && (ordering.firstTask() == Task.START || ordering.firstTask() == Task.PROMOTE)
+        && holders.isLeftRunning(first, ordering.firstTask() == Task.PROMOTE);
   }
 
   private static void apply(Cluster cluster, Ordering ordering) {

@@ -5,6 +5,8 @@ import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.List;
 import java.util.Set;
@@ -60,5 +62,26 @@ public final class HolderFacts {
   /** Returns the holders that no action can release. */
   public List<Holder> blockers() {
     return holders.stream().filter(each -> each.resource() != null).toList();
+  }
+
+  /**
+   * Returns whether an enabled resource is inactive or unpromoted in the cluster only because a
+   * node has shut down and left it running in that role.
+   */
+  public boolean isLeftRunning(Resource resource, boolean promoted) {
+    return !holders.isEmpty()
+        && resource.primitives().stream().allMatch(each -> isHeldByLeftNode(each, promoted));
+  }
+
+  private boolean isHeldByLeftNode(Primitive instance, boolean promoted) {
+    Role requested = instance.config.requestedRole();
+    boolean disabled = requested == Role.STOPPED || (promoted && requested == Role.UNPROMOTED);
+    boolean replaced =
+        promoted ? instance.nextRole() == Role.PROMOTED : instance.placement.assigned() != null;
+    return !disabled
+        && !replaced
+        && blockers().stream()
+            .filter(each -> each.contact() == Contact.LEFT && each.mayHold(instance.id))
+            .anyMatch(each -> each.promoted() || !promoted);
   }
 }
