@@ -82,8 +82,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
       // Executors report only to a leader that has quorum.
       boolean reachable =
           ExecutorNodes.isExecutor(node) ? state.quorate() : state.members().contains(name);
-      boolean connected = reachable && "member".equals(node.get("join"));
-      if (!connected && "member".equals(node.get("expected"))) {
+      boolean joined = "member".equals(node.get("join"));
+      if (joined ? !reachable : "member".equals(node.get("expected"))) {
         nodes.add(name);
       }
     }
