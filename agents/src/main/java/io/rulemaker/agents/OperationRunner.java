@@ -3,7 +3,6 @@ package io.rulemaker.agents;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.AgentRunner;
@@ -12,9 +11,11 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -33,9 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class OperationRunner {
   private static final Logger LOG = LoggerFactory.getLogger(OperationRunner.class);
 
-  /** The term of operations that this runner initiates itself; higher than any leader's term. */
-  private static final long LOCAL_TERM = Long.MAX_VALUE;
-
   private final AgentRunner agents;
   private final StartedResources started;
   private final Function<PerformOperation, OperationRequest> call;
@@ -44,6 +42,10 @@ public final class OperationRunner {
   private final Consumer<OperationFinished> reports;
   private final Map<String, ResourceQueue> queues = new LinkedHashMap<>();
   private final Queue<Runnable> outbox = new ArrayDeque<>();
+
+  /** The resources whose restart was rejected. A probe must not make it appear unnecessary. */
+  private final Set<String> rejectedStops = new HashSet<>();
+
   private long newestTerm;
   private String refusal;
 
@@ -93,24 +95,6 @@ public final class OperationRunner {
    */
   public void perform(PerformOperation action) {
     locked(() -> accept(action));
-  }
-
-  /**
-   * Probes the resources started by a previous run of the service and reports the results. No
-   * leader would probe such a resource if its configuration has since been changed or removed.
-   *
-   * @param instance the instance ID of this node's service, used in the transition keys of the
-   *     reports
-   */
-  public void probeStartedResources(String instance) {
-    locked(
-        () -> {
-          for (OperationRequest each : started.all()) {
-            OperationRequest probe = each.withTask("monitor");
-            TransitionKey key = new TransitionKey(0, 0, ExitCode.NOT_RUNNING, instance);
-            queue(each.resource()).add(new PerformOperation(key, LOCAL_TERM, each.node(), probe));
-          }
-        });
   }
 
   /**
@@ -185,6 +169,9 @@ public final class OperationRunner {
   }
 
   private void refuse(PerformOperation action, String why) {
+    if (action.request().is(Task.STOP)) {
+      rejectedStops.add(action.request().resource());
+    }
     String reason = "rejected by the node: " + why;
     report(action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, reason));
   }
@@ -203,14 +190,18 @@ public final class OperationRunner {
    */
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest requested = action.request();
-    if (started.isUndefinedAndInactive(requested) || started.probesFormerId(requested)) {
+    if (requested.is(Task.STOP)) {
+      rejectedStops.remove(requested.resource());
+    }
+    if (started.isUndefinedAndInactive(requested)
+        || requested.meta().containsKey(OperationRequest.FORGOTTEN)) {
       OperationResult absent =
           OperationResult.done(requested.is(Task.MONITOR) ? ExitCode.NOT_RUNNING : ExitCode.OK);
       started.recordResult(requested, absent);
       outbox.add(() -> locked(() -> whenDone.accept(action, absent)));
       return;
     }
-    boolean starts = StartedResources.startsInstance(requested);
+    boolean starts = requested.startsInstance();
     if (requested.agent().isRemoteConnection()) {
       outbox.add(() -> locked(() -> whenDone.accept(action, withoutConnection(requested))));
       return;
@@ -229,8 +220,31 @@ public final class OperationRunner {
           boolean agentRemoved = !starts && result.status() == ExecutionStatus.NOT_INSTALLED;
           if (agentRemoved || !started.differsFromStart(requested)) {
             callAgent(action, requested, whenDone);
+          } else if (!starts
+              && result.showsActive()
+              && !rejectedStops.contains(requested.resource())) {
+            adoptIfActive(action, result, whenDone, () -> whenDone.accept(done, result));
           } else {
             whenDone.accept(starts ? action : done, result);
+          }
+        });
+  }
+
+  /** Runs a probe, and adopts its definition if it finds what the former definition has found. */
+  private void adoptIfActive(
+      PerformOperation probe,
+      OperationResult found,
+      BiConsumer<PerformOperation, OperationResult> whenDone,
+      Runnable otherwise) {
+    launch(
+        probe,
+        result -> {
+          if (result.showsActive()
+              && result.exitCode() == found.exitCode()
+              && started.adopt(probe.request())) {
+            finish(probe, result, whenDone);
+          } else {
+            otherwise.run();
           }
         });
   }
@@ -247,34 +261,62 @@ public final class OperationRunner {
       PerformOperation action,
       OperationRequest request,
       BiConsumer<PerformOperation, OperationResult> whenDone) {
-    PerformOperation performed =
-        new PerformOperation(action.key(), action.term(), action.node(), request);
+    PerformOperation performed = withRequest(action, request);
     try {
       started.recordBegin(request);
     } catch (IOException e) {
       String reason = "cannot record the resource in the runtime directory: " + e.getMessage();
       OperationResult failed =
           OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
-      outbox.add(
-          () -> locked(() -> whenDone.accept(performed, started.recordResult(request, failed))));
+      outbox.add(() -> locked(() -> finish(performed, failed, whenDone)));
       return;
     }
+    launch(performed, result -> finish(performed, result, whenDone));
+  }
+
+  private static PerformOperation withRequest(PerformOperation action, OperationRequest request) {
+    return new PerformOperation(action.key(), action.term(), action.node(), request);
+  }
+
+  /** Records a result. An instance is released only if no former definition finds it active. */
+  private void finish(
+      PerformOperation done,
+      OperationResult result,
+      BiConsumer<PerformOperation, OperationResult> whenDone) {
+    OperationRequest formerProbe = started.revertIfReleased(done.request(), result);
+    if (formerProbe == null) {
+      whenDone.accept(done, started.recordResult(done.request(), result));
+      return;
+    }
+    launch(
+        withRequest(done, formerProbe),
+        found -> {
+          if (found.showsActive()) {
+            callAgent(done, started.withStartParameters(done.request()), whenDone);
+          } else {
+            finish(done, result, whenDone);
+          }
+        });
+  }
+
+  /** Calls an agent after the lock is released, and passes on its result under the lock. */
+  private void launch(PerformOperation action, Consumer<OperationResult> whenDone) {
     AtomicBoolean answered = new AtomicBoolean();
     Consumer<OperationResult> answer =
         result -> {
           if (answered.compareAndSet(false, true)) {
-            locked(() -> whenDone.accept(performed, started.recordResult(request, result)));
+            locked(() -> whenDone.accept(result));
           }
         };
     Runnable launch =
         () -> {
           try {
-            agents.perform(call.apply(performed), answer);
+            agents.perform(call.apply(action), answer);
           } catch (RuntimeException e) {
             LOG.error(
                 "Internal error in operation '{}' on node {}; reporting the operation as"
                     + " failed",
-                request.key(),
+                action.request().key(),
                 action.node(),
                 e);
             String reason = "internal error: " + e.getMessage();

@@ -2,8 +2,8 @@ package io.rulemaker.agents;
 
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
@@ -11,18 +11,16 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.scheduler.model.Holder;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The durable record of what this node may be running: the {@link Hold} of each instance, and the
- * agent and parameters that it was started with. The resource may since have been changed in or
- * removed from the configuration. A stop with different parameters would find nothing to stop and
- * report success, leaving the IP address or file system active.
+ * Stores the {@link Holdings} of this node, and applies the agent and parameters with which each
+ * instance was started. The resource may since have been changed in or removed from the
+ * configuration. A stop with different parameters would find nothing to stop and report success,
+ * leaving the IP address or file system active.
  *
  * <p>Callers must hold the lock of the owning {@link OperationRunner}.
  */
@@ -49,20 +47,12 @@ final class StartedResources {
           "master_node_max");
 
   private final StartedResourceStore store;
-  private final Map<String, HeldResource> held = new LinkedHashMap<>();
+  private final Holdings held = new Holdings();
 
   /** Loads the resources that a previous run of the service left running. */
   StartedResources(StartedResourceStore store) {
     this.store = store;
-    store.load().forEach(each -> held.put(each.hold().resource(), each));
-  }
-
-  /** Returns the start request of every resource that has not been stopped since. */
-  List<OperationRequest> all() {
-    return held.values().stream()
-        .filter(HeldResource::wasStarted)
-        .map(HeldResource::origin)
-        .toList();
+    store.load().forEach(held::put);
   }
 
   /**
@@ -70,12 +60,13 @@ final class StartedResources {
    * hold no state.
    */
   boolean isIdle() {
-    return all().stream().allMatch(each -> each.agent().standard().equals("stonith"));
+    return held.entries().stream()
+        .noneMatch(each -> each.wasStarted() && Holdings.concernsService(each.origin()));
   }
 
   /** Returns whether the request's agent or parameters differ from those of the last start. */
   boolean differsFromStart(OperationRequest requested) {
-    HeldResource known = held.get(requested.resource());
+    HeldResource known = held.entry(requested.resource());
     return known != null && known.wasStarted() && !hasSameDefinition(known.origin(), requested);
   }
 
@@ -84,18 +75,30 @@ final class StartedResources {
         && resourceParameters(one).equals(resourceParameters(other));
   }
 
+  /** Makes a probe's definition the current one, and returns false if that cannot be stored. */
+  boolean adopt(OperationRequest probe) {
+    HeldResource entry = held.entry(probe.resource()).adopting(probe);
+    boolean stored = keep(entry);
+    if (stored) {
+      held.put(entry);
+    }
+    return stored;
+  }
+
   /**
-   * Returns whether a request probes the former ID of a renamed resource: a probe under another ID
-   * has found an instance with the same definition, whose hold replaces this one.
+   * Returns to an instance's former definition if it has one and the result would release it.
+   *
+   * @return the probe of that definition; null if the result can be recorded
    */
-  boolean probesFormerId(OperationRequest requested) {
-    OperationRequest former = knownRequest(requested);
-    String id = InstanceIds.stripInstanceNumber(requested.resource());
-    return former != null
-        && requested.meta().containsKey(OperationRequest.FORGOTTEN)
-        && all().stream()
-            .filter(other -> other.probes() && hasSameDefinition(other, former))
-            .anyMatch(other -> !InstanceIds.stripInstanceNumber(other.resource()).equals(id));
+  OperationRequest revertIfReleased(OperationRequest request, OperationResult result) {
+    HeldResource known = held.entry(request.resource());
+    if (known == null
+        || known.former().isEmpty()
+        || Hold.after(known.hold(), request, result) != null) {
+      return null;
+    }
+    held.put(known.reverted());
+    return withStartParameters(request.withTask("monitor"));
   }
 
   /**
@@ -110,7 +113,7 @@ final class StartedResources {
 
   /** Returns the request whose parameters apply to the running instance; null if there is none. */
   private OperationRequest knownRequest(OperationRequest requested) {
-    HeldResource known = held.get(requested.resource());
+    HeldResource known = held.entry(requested.resource());
     // The parameters of a failed probe may be wrong, so they only replace missing ones.
     boolean missing =
         requested.withholdsParameters() || (requested.probes() && requested.lacksDefinition());
@@ -150,11 +153,6 @@ final class StartedResources {
     return requested.with(known.agent(), parameters, meta);
   }
 
-  /** Returns whether an operation starts an instance here, and so replaces the recorded start. */
-  static boolean startsInstance(OperationRequest request) {
-    return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
-  }
-
   /**
    * Stores an activation before the agent is called, because the service may not see its result. In
    * memory, only the result strengthens the hold.
@@ -164,28 +162,23 @@ final class StartedResources {
   void recordBegin(OperationRequest request) throws IOException {
     if (request.type().isActivating() && !request.agent().isFenceDevice()) {
       Hold hold = Hold.of(request, null).mergedWith(holdOf(request));
-      HeldResource entry = entry(hold, request, startsInstance(request));
+      HeldResource entry = held.entryAfter(request, hold, request.startsInstance());
       store.keep(entry);
       Hold before =
           Hold.possible(request.resource(), request.agent(), false).mergedWith(holdOf(request));
-      held.put(request.resource(), new HeldResource(before, entry.origin()));
+      held.put(entry.with(before));
     }
   }
 
   /** Updates the record with an operation's result, and returns the result to report. */
   OperationResult recordResult(OperationRequest request, OperationResult actual) {
     OperationResult result = effectiveResult(request, actual);
-    Hold hold = Hold.after(holdOf(request), request, result);
-    boolean reloaded =
-        (request.is(Task.RELOAD) || request.is(Task.RELOAD_AGENT))
-            && result.status() == ExecutionStatus.DONE
-            && result.exitCode() == ExitCode.OK;
-    if (hold != null) {
-      HeldResource entry = entry(hold, request, reloaded || startsInstance(request));
-      if (!entry.equals(held.put(request.resource(), entry)) || request.type().isActivating()) {
-        keep(entry);
-      }
-    } else if (held.remove(request.resource()) != null) {
+    HeldResource before = held.entry(request.resource());
+    held.record(request, result);
+    HeldResource after = held.entry(request.resource());
+    if (after != null && (!after.equals(before) || request.type().isActivating())) {
+      keep(after);
+    } else if (after == null && before != null) {
       store.forget(request.resource());
     }
     return result;
@@ -206,21 +199,16 @@ final class StartedResources {
   }
 
   private Hold holdOf(OperationRequest request) {
-    HeldResource known = held.get(request.resource());
-    return known == null ? null : known.hold();
+    return held.get(request.resource());
   }
 
-  private HeldResource entry(Hold hold, OperationRequest request, boolean redefines) {
-    HeldResource known = held.get(request.resource());
-    return new HeldResource(
-        hold, known != null && known.wasStarted() && !redefines ? known.origin() : request);
-  }
-
-  private void keep(HeldResource entry) {
+  private boolean keep(HeldResource entry) {
     try {
       store.keep(entry);
+      return true;
     } catch (IOException e) {
       LOG.warn("Cannot record the state of '{}': {}", entry.hold().resource(), e.toString());
+      return false;
     }
   }
 }

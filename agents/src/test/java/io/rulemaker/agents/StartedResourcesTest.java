@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Verifies that a resource is stopped with the parameters it was started with, regardless of later
@@ -232,36 +234,6 @@ class StartedResourcesTest {
   }
 
   @Test
-  void probesStartedResourcesAfterServiceRestart() {
-    dispatch("start", ADDRESS, ip(1));
-    reports.clear();
-    runner = service();
-    runner.probeStartedResources("second");
-    assertEquals(1, reports.size());
-    assertEquals(ip(1), reports.get(0).request().parameters());
-    assertEquals(ExitCode.OK, reports.get(0).result().exitCode());
-    reports.clear();
-    up.clear();
-    runner = service();
-    runner.probeStartedResources("third");
-    assertEquals(ExitCode.NOT_RUNNING, reports.get(0).result().exitCode());
-    assertEquals(Map.of(), stored);
-  }
-
-  /** A leader that has only the first result would consider the resource running. */
-  @Test
-  void reportsThatResourceHasStoppedSinceItWasReportedAsActive() {
-    dispatch("start", ADDRESS, ip(1));
-    reports.clear();
-    runner.probeStartedResources("first");
-    up.clear();
-    runner.probeStartedResources("first");
-    assertEquals(
-        List.of(ExitCode.OK, ExitCode.NOT_RUNNING),
-        reports.stream().map(report -> report.result().exitCode()).toList());
-  }
-
-  @Test
   void stopWithMissingAgentSucceedsOnlyIfNeverStarted() {
     AgentRunner absent =
         (request, whenDone) ->
@@ -300,5 +272,52 @@ class StartedResourcesTest {
     dispatch("promote", ADDRESS, ip(1));
     assertEquals(
         new Hold("vip", ADDRESS, true, Hold.State.CONFIRMED, null, null), stored.get("vip").hold());
+  }
+
+  @Test
+  void probeAdoptsChangedDefinitionThatIsActive() {
+    dispatch("start", ADDRESS, ip(1));
+    up.add("IPaddr 10.0.0.1");
+
+    assertEquals(OTHER, dispatch("monitor", OTHER, ip(1)).request().agent());
+    assertEquals(2, up.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, 0", "start, 1"})
+  void formerDefinitionsAreStoppedWithAdoptedOne(String task, int remaining) {
+    dispatch("start", ADDRESS, ip(1));
+    for (int last = 2; last <= 4; last++) {
+      up.add("IPaddr2 10.0.0." + last);
+      assertEquals(ip(last), dispatch("monitor", ADDRESS, ip(last)).request().parameters());
+    }
+    up.remove("IPaddr2 10.0.0.2");
+    runner = service();
+
+    assertEquals(task, dispatch(task, ADDRESS, ip(5)).request().task());
+    assertEquals(remaining, up.size(), up.toString());
+    assertEquals(remaining, stored.size());
+  }
+
+  @Test
+  void probeFindsFormerDefinitionThatOutlivesAdoptedOne() {
+    dispatch("start", ADDRESS, ip(1));
+    up.add("IPaddr2 10.0.0.2");
+    dispatch("monitor", ADDRESS, ip(2));
+    up.remove("IPaddr2 10.0.0.2");
+
+    OperationFinished found = dispatch("monitor", ADDRESS, ip(2));
+
+    assertEquals(ExitCode.OK, found.result().exitCode());
+    assertEquals(ip(1), found.request().parameters());
+  }
+
+  @Test
+  void probeAfterRejectedRestartReportsOldDefinition() {
+    OperationRequest stop = dispatch("start", ADDRESS, ip(1)).request().withTask("stop");
+    up.add("IPaddr 10.0.0.1");
+    runner.perform(new PerformOperation(new TransitionKey(1, 1, 0, "former"), 0, "n1", stop));
+
+    assertEquals(ADDRESS, dispatch("monitor", OTHER, ip(1)).request().agent());
   }
 }

@@ -219,7 +219,7 @@ class WireFormatTest {
         new MemberMessage.Resync(129),
         new MemberMessage.RegisterExecutor(
             129, "box1#1", true, 7, List.of(), List.of("web"), HOLDS),
-        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false, true),
+        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", false, true),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
         new MemberMessage.ForwardResponse(5, new Reply.Done("web3 is confirmed down")),
         new MemberMessage.Report(

@@ -93,7 +93,7 @@ final class OperationHistoryWriter {
         int expected = expected(action, result);
         long atSeconds = MigrationOrder.timeOf(cib.status(), event.request(), nowSeconds);
         history.record(action, expected, ending(event.key(), result, atSeconds));
-        if (startsInstance(event.request())) {
+        if (event.request().startsInstance() || event.request().probes()) {
           recordAgent(cib, state, event.request());
         }
         unlockUnlessStopped(cib, state, event);
@@ -247,7 +247,7 @@ final class OperationHistoryWriter {
     if (request.probes()) {
       removeEndedMonitors(cib.status().operations(state, request.resource()), request.resource());
     }
-    if (request.probes() || startsInstance(request)) {
+    if (request.probes() || request.startsInstance()) {
       recordAgent(cib, state, request);
     }
     OperationRecord record =
@@ -267,10 +267,6 @@ final class OperationHistoryWriter {
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
     unlockUnlessStopped(cib, state, event);
     cib.statusChanged();
-  }
-
-  private static boolean startsInstance(OperationRequest request) {
-    return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
   }
 
   /**

@@ -73,11 +73,14 @@ public record TransitionPlan(
    * A node as the scheduler saw it.
    *
    * @param remote whether it is an executor or a guest node, rather than a member
+   * @param maintenance whether the node or the whole cluster is in maintenance mode
    */
-  public record ObservedNode(String name, boolean remote, boolean online, boolean unclean) {
+  public record ObservedNode(
+      String name, boolean remote, boolean online, boolean unclean, boolean maintenance) {
 
-    private static ObservedNode of(Node node) {
-      return new ObservedNode(node.name, node.remote, node.online(), node.unclean());
+    private static ObservedNode of(Node node, Cluster cluster) {
+      boolean maintenance = node.maintenance() || cluster.options().maintenanceMode;
+      return new ObservedNode(node.name, node.remote, node.online(), node.unclean(), maintenance);
     }
   }
 
@@ -89,7 +92,8 @@ public record TransitionPlan(
     Cluster cluster = decision.cluster();
     Map<String, ObservedNode> nodes = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
-      nodes.computeIfAbsent(key(node.name), name -> ObservedNode.of(cluster.nodes.named(name)));
+      nodes.computeIfAbsent(
+          key(node.name), name -> ObservedNode.of(cluster.nodes.named(name), cluster));
     }
     TimeDependence dependence = TimeDependence.of(cluster.policies);
     return new TransitionPlan(

@@ -522,8 +522,6 @@ public sealed interface MemberMessage extends Message {
    *
    * @param acknowledged the number of the last report that the leader has processed
    * @param noQuorumPolicy the no-quorum-policy that the executor applies if it loses the leader
-   * @param reportsLost whether the executor's earlier reports were lost, so that it must probe the
-   *     resources that it started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    * @param probed whether the executor has been probed for every resource that may run on it
    */
@@ -532,7 +530,6 @@ public sealed interface MemberMessage extends Message {
       String instance,
       long acknowledged,
       String noQuorumPolicy,
-      boolean reportsLost,
       Boolean storageFencing,
       boolean probed)
       implements MemberMessage {

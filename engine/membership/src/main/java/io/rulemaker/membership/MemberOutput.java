@@ -179,14 +179,6 @@ public sealed interface MemberOutput {
    */
   record SaveInput(long decision, String series, int limit, Element cib) implements MemberOutput {}
 
-  /**
-   * Probes the resources that were started on this node and not stopped, and reports those that are
-   * running. Used when the cluster has lost this node's status.
-   *
-   * @param instance this node's service instance, used in the keys of the reports
-   */
-  record ProbeStarted(String instance) implements MemberOutput {}
-
   /** Notifies the message bus that the members or their addresses have changed. */
   record UpdateMembers(Members members) implements MemberOutput {}
 

@@ -153,8 +153,7 @@ class ExecutorAloneTest {
   void ignoresProbeConfirmationMeantForAnotherServiceInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
     x.receive(
-        new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM, "x#0", 0, null, false, false, true));
+        new MemberMessage.RegisterExecutorResponse(LoneExecutor.TERM, "x#0", 0, null, false, true));
     x.isolate();
     x.requestShutdown();
     assertFalse(x.left.clean(), x.left.reason());
@@ -227,7 +226,7 @@ class ExecutorAloneTest {
     x.sent.clear();
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false, false));
+            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false));
     Command command = new Command.SubmitEvent(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
@@ -237,19 +236,5 @@ class ExecutorAloneTest {
                         && message.command().equals(command))
             .findAny()
             .orElse(null));
-  }
-
-  /**
-   * Regression test: a resource deleted while the executor was disconnected kept running forever.
-   */
-  @Test
-  void probesStartedResourcesWhenLeaderHasLostExecutorReports() {
-    LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
-    x.acceptLeader(LoneExecutor.TERM + 64);
-    assertFalse(x.startedProbeRequested);
-    x.receive(
-        new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM + 64, x.instance(), 1, "ignore", true, false, false));
-    assertTrue(x.startedProbeRequested);
   }
 }

@@ -216,4 +216,52 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
 
     assertRunsOn("b");
   }
+
+  static Stream<String> prerequisites() {
+    return Stream.of(
+        HOME + "order o Mandatory: db app\n",
+        HOME + "primitive ip Dummy\ngroup g ip db\norder o Mandatory: g app\n",
+        PROMOTED_ON_C + "order o Mandatory: dbs:promote app:start\n");
+  }
+
+  @ParameterizedTest
+  @MethodSource("prerequisites")
+  void resourceThatWasLeftRunningDoesNotStopItsDependents(String prerequisite) {
+    String managed = "primitive app Dummy\nlocation l app inf: a\n" + prerequisite;
+    start(managed);
+    configure(managed + MAINTENANCE);
+    submit(new Event.ShutdownRequested("c"));
+    cluster.performed.clear();
+
+    configure(managed);
+
+    assertUndisturbed();
+    assertEquals(1, cluster.nodesOf("app").size());
+  }
+
+  @Test
+  void renamedResourceIsStoppedIfItsNewIdCannotBeProbed() {
+    String renamed = HOME.replace("db", "db2") + "property enable-startup-probes=false\n";
+    start(HOME);
+    configure(renamed + MAINTENANCE);
+    refresh();
+
+    configure(renamed);
+
+    assertRunsOn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void resourceThatIsDeletedInMaintenanceIsStoppedUnlessItIsRefreshed(String node) {
+    start(preferring(node) + preferring(node).replace("db", "other").replace("home", "too"));
+    configure(MAINTENANCE);
+    submit(new Event.HistoryCleared("db", null, false));
+
+    configure("");
+
+    assertRunsOn(node);
+    assertEquals(0, cluster.nodesOf("other").size());
+    assertEquals(Set.of(), reportedHolders());
+  }
 }

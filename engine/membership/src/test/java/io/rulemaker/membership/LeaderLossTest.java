@@ -337,7 +337,7 @@ class LeaderLossTest {
     cluster.machine(place).kill();
     cluster.machine(place).start();
     cluster.settle();
-    assertEquals(List.of(place + " db_monitor_10000"), performed(cluster));
+    assertEquals(List.of(place + " db_monitor_0", place + " db_monitor_10000"), performed(cluster));
     assertEquals(Set.of(place), cluster.nodesOf("db"));
   }
 

@@ -47,9 +47,6 @@ final class LoneExecutor {
           TIMEOUT_MS,
           null);
 
-  /** Whether the executor requested a probe of the resources started on its node. */
-  boolean startedProbeRequested;
-
   private long nowMs = 1_000_000;
   private long views;
   private int actions;
@@ -63,7 +60,7 @@ final class LoneExecutor {
     acceptLeader(TERM);
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            TERM, INSTANCE, 0, noQuorumPolicy, false, false, false));
+            TERM, INSTANCE, 0, noQuorumPolicy, false, false));
   }
 
   /** Delivers a view and heartbeats from the leader in the given term. */
@@ -100,8 +97,7 @@ final class LoneExecutor {
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    receive(
-        new MemberMessage.RegisterExecutorResponse(TERM, INSTANCE, 0, null, false, false, true));
+    receive(new MemberMessage.RegisterExecutorResponse(TERM, INSTANCE, 0, null, false, true));
     return this;
   }
 
@@ -186,8 +182,7 @@ final class LoneExecutor {
     for (MemberOutput output : node.step(input, nowMs)) {
       if (output instanceof MemberOutput.Perform perform) {
         dispatchedActions.add(perform.action());
-      } else if (output instanceof MemberOutput.ProbeStarted) {
-        startedProbeRequested = true;
+
       } else if (output instanceof MemberOutput.Send send) {
         sent.add(send.message());
       } else if (output instanceof MemberOutput.Leave leave) {

@@ -29,7 +29,7 @@ class RedefinedResourceTest extends MutualExclusionSteps {
   @ValueSource(strings = {"c", "x"})
   void deletedResourceIsStoppedAfterItsHistoryWasCleared(String node) {
     start(preferring(node));
-    configure(MAINTENANCE);
+    configure("property stop-orphan-resources=false\n");
     submit(new Event.HistoryCleared(null, null, false));
     assertRunsOn(node);
 

@@ -336,7 +336,7 @@ public final class NodeService {
     tools.start();
     sbd.start(timers);
     storageProbe.start(timers);
-    worker.probeStartedResources(instance);
+
     if (!config.role().isExecutor()) {
       timeline.start();
       timers.every(POLL_INTERVAL_MS, integrations::reconcile);

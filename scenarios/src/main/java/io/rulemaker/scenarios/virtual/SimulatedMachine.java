@@ -342,7 +342,7 @@ public final class SimulatedMachine {
     if (votes) {
       service.policiesLoaded();
     }
-    service.probeStartedResources();
+
     if (votes && cluster.hasWatchdogs()) {
       service.startWatchdog();
     }

@@ -182,6 +182,11 @@ public final class SimulatedNetwork {
     reconnect(machine);
   }
 
+  /** Returns until when the last broker outage keeps silent nodes in the views, in ms. */
+  public long reconnectDeadlineMs() {
+    return reconnectDeadlineMs;
+  }
+
   /** Returns how much longer a broker outage keeps silent nodes in the views, in ms. */
   long remainingGraceMs() {
     return Math.max(0, reconnectDeadlineMs - time.nowMs());

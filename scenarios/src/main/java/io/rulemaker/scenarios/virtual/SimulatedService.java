@@ -99,11 +99,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     monitors.forEach(actions.runner()::perform);
   }
 
-  /** Probes the resources that a previous incarnation started on this machine. */
-  public void probeStartedResources() {
-    actions.runner().probeStartedResources(instance);
-  }
-
   void clockStepped(long offsetMs) {
     take(new MemberInput.ClockStepped(offsetMs));
   }
@@ -307,8 +302,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       leave(leave);
     } else if (output instanceof MemberOutput.Publish publish) {
       cluster.notifyWatchers(watcher -> watcher.onEffect(this, publish.effect()));
-    } else if (output instanceof MemberOutput.ProbeStarted request) {
-      actions.runner().probeStartedResources(request.instance());
+
     } else if (output instanceof MemberOutput.SaveMembers save) {
       machine.updateMembers(save.members());
     } else if (output instanceof MemberOutput.CheckPolicies request) {

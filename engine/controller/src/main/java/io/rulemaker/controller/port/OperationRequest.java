@@ -39,7 +39,7 @@ public record OperationRequest(
   /** Marks the probe of an instance that an operator has confirmed to be stopped. */
   public static final String RELEASED = "resource_released";
 
-  /** Marks the probe of an instance whose ID is in neither the configuration nor the history. */
+  /** Marks a probe that only releases an instance, which the cluster no longer controls. */
   public static final String FORGOTTEN = "resource_forgotten";
 
   private static final String LONGEST_TIMEOUT = "longest_timeout";
@@ -150,6 +150,11 @@ public record OperationRequest(
 
   public boolean is(Task wanted) {
     return type() == wanted;
+  }
+
+  /** Returns whether this operation starts an instance on its node. */
+  public boolean startsInstance() {
+    return is(Task.START) || is(Task.MIGRATE_FROM);
   }
 
   /** Returns whether this is a probe, that is, a non-recurring monitor. */

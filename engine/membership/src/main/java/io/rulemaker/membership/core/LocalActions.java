@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.status.StatusReplica;
 import java.util.ArrayList;

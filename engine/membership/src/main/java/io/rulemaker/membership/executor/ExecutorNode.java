@@ -60,7 +60,7 @@ public final class ExecutorNode implements Participant {
   private final TermFilter terms = new TermFilter(out);
   private final Disk disk;
   private final Lease lease;
-  private final LocalResources resources;
+  private final ExecutorActions resources;
 
   private final ClientRequests requests;
   private final Reports reports;
@@ -117,7 +117,7 @@ public final class ExecutorNode implements Participant {
         new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
     this.instance = settings.instance();
     this.reports = new Reports(settings.node(), instance);
-    this.resources = new LocalResources(settings.node(), instance, disk, out);
+    this.resources = new ExecutorActions(settings.node(), instance, disk, out);
   }
 
   /** Returns whether an executor's stored document, which may be null, records storage fencing. */
@@ -184,7 +184,7 @@ public final class ExecutorNode implements Participant {
       disk.complete(failure.writeId(), failure.reason())
           .forEach(callback -> callback.done(failure.reason()));
     } else if (input instanceof MemberInput.ResourcesInherited inherited) {
-      resources.inherit(inherited.started());
+      resources.holdings().inherit(inherited.started());
     } else if (input instanceof MemberInput.LocalEvent local) {
       handleLocalEvent(local.dated(nowMs + wallOffsetMs));
     } else if (input instanceof MemberInput.ClockStepped step) {
@@ -434,10 +434,7 @@ public final class ExecutorNode implements Participant {
     }
     reports.acknowledged(
         List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
-    // The leader's regular probes do not cover resources deleted from the configuration.
-    if (response.reportsLost()) {
-      out.add(new MemberOutput.ProbeStarted(instance));
-    }
+
     if (!registered) {
       registered = true;
       reports.unacknowledged().forEach(each -> out.send(leader, each));

@@ -10,10 +10,8 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,9 +30,6 @@ final class Acknowledgements {
 
   /** The last response to each executor. */
   private final Map<String, RegisterExecutorResponse> sent = new TreeMap<>();
-
-  /** The executors that were asked to probe their resources but may have missed that request. */
-  private final Set<String> executorsToReprobe = new HashSet<>();
 
   private boolean scheduled;
 
@@ -59,31 +54,16 @@ final class Acknowledgements {
     }
   }
 
-  /** Acknowledges an executor's report in the next batch. */
-  void recordReport(String node) {
-    // A report proves that the executor received the probe request.
-    executorsToReprobe.remove(node);
-    schedule();
-  }
-
   /** Schedules a batch. The delay is too short to make an executor resend its reports. */
-  private void schedule() {
+  void schedule() {
     if (!scheduled && !sent.isEmpty()) {
       scheduled = true;
       out.timer(TIMER, self.leaseMs() / 8);
     }
   }
 
-  /**
-   * Responds to an executor immediately.
-   *
-   * @param reprobe whether its status was discarded. The executor then probes the resources that it
-   *     started, because regular probes miss resources that are no longer configured.
-   */
-  void send(String node, boolean reprobe) {
-    if (reprobe) {
-      executorsToReprobe.add(node);
-    }
+  /** Responds to an executor immediately. */
+  void send(String node) {
     sent.put(node, responseTo(node, false));
     out.send(node, sent.get(node));
   }
@@ -111,7 +91,6 @@ final class Acknowledgements {
         instance,
         publisher.lastProcessedReport(node, instance),
         control.noQuorumPolicy(),
-        executorsToReprobe.contains(node),
         control.usesStorageFencing(),
         probed);
   }

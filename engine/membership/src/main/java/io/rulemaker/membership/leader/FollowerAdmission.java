@@ -230,7 +230,7 @@ public final class FollowerAdmission {
       registry.guard().admit(node, instance, lastReport, request.holds());
       schedule(node, instance, () -> completeAdmission(node, request));
     } else if (term.followers().isIntroduced(node)) {
-      acknowledgements.send(node, false);
+      acknowledgements.send(node);
     }
   }
 
@@ -286,8 +286,8 @@ public final class FollowerAdmission {
     // The status may lack these actions, so probe their resources after they have finished.
     request.busyResources().forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
     registry.barrier().forget(node);
-    boolean reportsLost = history == null && request.acknowledged() > 0;
-    introduce(node, events, () -> acknowledgements.send(node, reportsLost));
+
+    introduce(node, events, () -> acknowledgements.send(node));
   }
 
   /** Returns the events of a joining node. It is probed if its history is null. */

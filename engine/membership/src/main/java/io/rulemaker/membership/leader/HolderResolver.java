@@ -1,17 +1,19 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,6 +64,11 @@ final class HolderResolver {
   /** The requests of this leader's live migrations, by target, which has no definition yet. */
   private final Map<Holder, OperationRequest> migrations = new HashMap<>();
 
+  /**
+   * The instances that were deleted or renamed in maintenance mode, and have had no action since.
+   */
+  private final Set<Holder> disowned = new HashSet<>();
+
   private Set<Holder> reported;
   private boolean statusChanged;
   private int probes;
@@ -94,6 +102,9 @@ final class HolderResolver {
     OperationRequest request = action.request();
     ExclusionGuard.arrivalOf(request).ifPresent(target -> migrations.put(target, request));
     Holder holder = Holder.connected(request.node(), request.resource());
+    if (Holdings.determinesState(request)) {
+      disowned.remove(holder);
+    }
     // The result of the action shows the state of the instance, unless the action is refused.
     if (overlooked.containsKey(holder)
         && Holdings.determinesState(request)
@@ -244,9 +255,18 @@ final class HolderResolver {
   private void findOverlooked(TransitionPlan decision) {
     overlooked.clear();
     migrations.keySet().removeIf(target -> !guard.isHeld(target));
+    disowned.removeIf(holder -> !guard.isHeld(holder));
+    Map<String, String> configured =
+        decision.nodes().values().stream().anyMatch(ObservedNode::maintenance)
+            ? agentTypes()
+            : Map.of();
     for (String node : guard.nodes(Contact.ADMITTED)) {
       ObservedNode seen = decision.node(node);
       for (Hold hold : seen != null && seen.online() ? guard.holds(node) : List.<Hold>of()) {
+        if (seen.maintenance()
+            && !configured.containsKey(InstanceIds.stripInstanceNumber(hold.resource()))) {
+          disowned.add(Holder.connected(node, hold.resource()));
+        }
         if (hold.action() == null
             && !decision.isActive(hold.resource(), seen.name())
             && !(hold.state() == Hold.State.DOUBTFUL && hasHistory(node, hold.resource()))) {
@@ -286,8 +306,34 @@ final class HolderResolver {
 
     var bare = new OperationRequest(id, hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
     OperationRequest probe = probeOf(node, id, bare.withoutDefinition());
-    boolean configured = holder.isConfiguredIn(control.cib());
-    return configured ? probe : probe.withMeta(OperationRequest.FORGOTTEN, "true");
+    return mayForget(holder, hold) ? probe.withMeta(OperationRequest.FORGOTTEN, "true") : probe;
+  }
+
+  /**
+   * Returns whether an instance without a history is no longer under the cluster's control. It may
+   * have been renamed, so each stopped resource with its agent must have been probed on its node.
+   */
+  private boolean mayForget(Holder holder, Hold hold) {
+    if (!disowned.contains(holder) || holder.isConfiguredIn(control.cib())) {
+      return false;
+    }
+    Map<String, String> successors = agentTypes();
+    successors.values().removeIf(type -> !type.isEmpty() && !type.equals(hold.agent().type()));
+    guard.holders().stream()
+        .map(Holder::resource)
+        .filter(Objects::nonNull)
+        .map(InstanceIds::stripInstanceNumber)
+        .forEach(successors::remove);
+    return successors.keySet().stream().allMatch(id -> hasHistory(holder.node(), id));
+  }
+
+  /** Returns the agent type of each configured primitive by ID; empty if a template defines it. */
+  private Map<String, String> agentTypes() {
+    Map<String, String> types = new HashMap<>();
+    for (Element primitive : control.cib().child("configuration").descendants("primitive")) {
+      types.put(primitive.id(), primitive.get("type", ""));
+    }
+    return types;
   }
 
   /**
@@ -313,6 +359,11 @@ final class HolderResolver {
   }
 
   private void probe(OperationRequest request) {
+    if (request.meta().containsKey(OperationRequest.FORGOTTEN)) {
+      out.note(
+          "'%s' is no longer tracked on %s, and is not stopped: it was deleted or renamed in maintenance mode, and its history was cleared"
+              .formatted(request.resource(), request.node()));
+    }
     // Transitions are numbered from 1, so this key is not that of a scheduled action.
     String controller = control.controller().identity().id();
     TransitionKey key = new TransitionKey(++probes, 0, ExitCode.NOT_RUNNING, controller);

@@ -165,7 +165,7 @@ public final class ReportHandler {
   private boolean accept(String node, Report report, List<Event> batch) {
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
     if (!view.isMember(node)) {
-      acknowledgements.recordReport(node);
+      acknowledgements.schedule();
       if (!report.isAbout(node) || !quota.permits(node, report.event(), batch)) {
         return false;
       }

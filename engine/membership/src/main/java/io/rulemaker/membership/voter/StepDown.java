@@ -1,9 +1,9 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
-import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;

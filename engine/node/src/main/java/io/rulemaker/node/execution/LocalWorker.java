@@ -136,11 +136,6 @@ public final class LocalWorker implements AutoCloseable {
     }
   }
 
-  /** Probes the resources that a previous run of the service started. */
-  public void probeStartedResources(String instance) {
-    runner.probeStartedResources(instance);
-  }
-
   /** Returns whether this node runs no resource that could fail over to another node. */
   public boolean isIdle() {
     return runner.isIdle();
@@ -164,8 +159,7 @@ public final class LocalWorker implements AutoCloseable {
       whenConfirmed(output, () -> fencer.cancelWatchdogWait(wait.node()));
     } else if (output instanceof MemberOutput.AdvanceTerm advance) {
       runner.advanceTerm(advance.term());
-    } else if (output instanceof MemberOutput.ProbeStarted probe) {
-      probeStartedResources(probe.instance());
+
     } else {
       return false;
     }

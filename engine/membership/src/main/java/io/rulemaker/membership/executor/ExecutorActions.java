@@ -4,13 +4,13 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.DuplicateFilter;
-import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +24,7 @@ import java.util.Set;
  * Runs the actions of an executor, and stops or demotes its {@link Holdings} without a leader,
  * including the resources that are still starting.
  */
-final class LocalResources {
+final class ExecutorActions {
 
   /** The action number of locally initiated operations; never used in a transition. */
   private static final int LOCAL_ACTION_ID = 0;
@@ -35,9 +35,6 @@ final class LocalResources {
   private final Outbox out;
   private final Holdings holdings = new Holdings();
   private final DuplicateFilter received = new DuplicateFilter();
-
-  /** The operation that started or discovered each held resource, in chronological order. */
-  private final Map<String, OperationRequest> origins = new LinkedHashMap<>();
 
   /** The pending actions, by key. */
   private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
@@ -50,17 +47,11 @@ final class LocalResources {
 
   private long localActionCount;
 
-  LocalResources(String node, String instance, Disk disk, Outbox out) {
+  ExecutorActions(String node, String instance, Disk disk, Outbox out) {
     this.node = node;
     this.instance = instance;
     this.disk = disk;
     this.out = out;
-  }
-
-  /** Adds the resources that an earlier instance of the service started. */
-  void inherit(List<HeldResource> started) {
-    holdings.inherit(started);
-    started.forEach(each -> track(each.origin()));
   }
 
   /**
@@ -109,20 +100,8 @@ final class LocalResources {
   void handleResult(OperationFinished done) {
     pending.remove(done.key().toString());
     holdings.finish(done);
-    track(done.request());
+    attempted.removeIf(resource -> holdings.get(resource) == null);
     performNextLocally();
-  }
-
-  private void track(OperationRequest request) {
-    String resource = request.resource();
-    if (holdings.get(resource) == null) {
-      origins.remove(resource);
-      attempted.remove(resource);
-    } else if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
-      origins.put(resource, request);
-    } else {
-      origins.putIfAbsent(resource, request);
-    }
   }
 
   /**
@@ -134,9 +113,10 @@ final class LocalResources {
         || pending.values().stream().anyMatch(each -> !each.request().is(Task.MONITOR))) {
       return;
     }
-    List<OperationRequest> held = new ArrayList<>(origins.values());
+    List<HeldResource> held = new ArrayList<>(holdings.entries());
     Collections.reverse(held);
-    for (OperationRequest origin : held) {
+    for (HeldResource each : held) {
+      OperationRequest origin = each.origin();
       if ((shutdown == Task.STOP || isPromoted(origin)) && attempted.add(origin.resource())) {
         TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
         perform(

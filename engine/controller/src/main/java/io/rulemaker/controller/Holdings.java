@@ -1,6 +1,7 @@
-package io.rulemaker.membership.core;
+package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
@@ -11,6 +12,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,13 +21,16 @@ import java.util.TreeMap;
  * The resource instances that may be active on one node. An instance is held from the moment that
  * an action may activate it until an agent reports that it has stopped.
  *
- * <p>Each node begins with its durable record ({@link HeldResource}), adds its queued actions, and
- * sends its holdings to every new leader, which continues its copy with the actions that it
- * dispatches and the results that it receives.
+ * <p>The node's operation runner stores its holdings durably. The member thread and the leader each
+ * continue a copy with the same actions and results; the leader receives only the {@link Hold}s,
+ * because parameters may be secret.
  */
 public final class Holdings {
   /** What the finished actions have left active, by instance ID. */
   private final TreeMap<String, Hold> held = new TreeMap<>();
+
+  /** The definitions of the held instances, in the order in which they became active. */
+  private final Map<String, HeldResource> definitions = new LinkedHashMap<>();
 
   /** The unfinished activations of each instance and the actions queued after them, in order. */
   private final TreeMap<String, List<Unfinished>> unfinished = new TreeMap<>();
@@ -47,9 +52,49 @@ public final class Holdings {
 
   /** Adds the record that an earlier service instance left. */
   public void inherit(Collection<HeldResource> recorded) {
-    recorded.stream()
-        .filter(each -> concernsService(each.origin()))
-        .forEach(each -> add(each.hold()));
+    recorded.stream().filter(each -> concernsService(each.origin())).forEach(this::put);
+  }
+
+  /** Replaces the entry of an instance. */
+  public void put(HeldResource entry) {
+    held.put(entry.hold().resource(), entry.hold());
+    definitions.put(entry.hold().resource(), entry);
+  }
+
+  /** Returns the hold and definition of an instance; null if its definition is unknown. */
+  public HeldResource entry(String instance) {
+    return definitions.containsKey(instance) ? definitions.get(instance).with(get(instance)) : null;
+  }
+
+  /** Returns the instances whose definition is known, in the order in which they became active. */
+  public List<HeldResource> entries() {
+    return definitions.keySet().stream().map(this::entry).toList();
+  }
+
+  /** Returns the entry that an instance has once a request has given it a hold. */
+  public HeldResource entryAfter(OperationRequest request, Hold hold, boolean redefines) {
+    HeldResource known = entry(request.resource());
+    if (known == null) {
+      return new HeldResource(hold, request);
+    }
+    return known.wasStarted() && !redefines
+        ? known.with(hold)
+        : new HeldResource(hold, request, known.former());
+  }
+
+  /** Records the result of an operation that has run. */
+  public void record(OperationRequest request, OperationResult result) {
+    Hold hold = Hold.after(get(request.resource()), request, result);
+    boolean reloaded =
+        (request.is(Task.RELOAD) || request.is(Task.RELOAD_AGENT))
+            && result.status() == ExecutionStatus.DONE
+            && result.exitCode() == ExitCode.OK;
+    if (hold == null) {
+      held.remove(request.resource());
+      definitions.remove(request.resource());
+    } else {
+      put(entryAfter(request, hold, reloaded || request.startsInstance()));
+    }
   }
 
   /** Adds a hold, without weakening an existing one. */
@@ -88,8 +133,7 @@ public final class Holdings {
     boolean ran = hasRun(done.result());
     dequeue(done.request().resource(), done.key().toString(), ran);
     if (ran && concernsService(done.request())) {
-      held.compute(
-          done.request().resource(), (id, hold) -> Hold.after(hold, done.request(), done.result()));
+      record(done.request(), done.result());
     }
   }
 
