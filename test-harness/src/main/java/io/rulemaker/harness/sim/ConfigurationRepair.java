@@ -24,7 +24,7 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
   static final List<String> NODE_RESTRICTIONS = List.of("standby", "maintenance", "terminate");
 
   private static final List<String> RESOURCE_RESTRICTIONS =
-      List.of("target-role", "is-managed", "maintenance");
+      List.of("target-role", "is-managed", "maintenance", "requires");
   private static final List<String> PROPERTIES =
       List.of(
           "maintenance-mode",

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationTree;
@@ -250,10 +251,14 @@ final class SimulatedOperator {
           if (repair == null) {
             change(state, "re-enable all resources", edit -> undo(state.cib(), edit));
           } else {
-            change(state, "undo all restrictions", repair::apply);
-            repair.transientChanges(state.cib()).forEach(this::injectEvent);
+            undoRestrictions(state);
           }
         });
+  }
+
+  private void undoRestrictions(Reply.State state) {
+    change(state, "undo all restrictions", repair::apply);
+    repair.transientChanges(state.cib()).forEach(this::injectEvent);
   }
 
   private void undo(Element cib, ConfigurationEdit edit) throws EditException {
@@ -281,20 +286,41 @@ final class SimulatedOperator {
     injectEvent(new Event.HistoryCleared(null, null, failuresOnly));
   }
 
-  /** Follows the status's advice to release the instances that are verifiably stopped. */
-  void releaseStoppedInstances() {
+  /**
+   * Responds to what the status shows, and otherwise sends no command. Any command causes a new
+   * decision, which would hide a cluster that has stalled.
+   */
+  void followStatus() {
     queryState(
         state -> {
-          for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
-            if (holder.remedies().get(0) == Remedy.RELEASE
-                && cluster.actualState().service(holder.node(), holder.resource()) == null) {
-              ask(
-                  "release " + holder,
-                  new Command.ReleaseResource(holder.resource(), holder.node()),
-                  reply -> {});
-            }
+          if (isRepairing(state.cib())) {
+            undoRestrictions(state);
           }
+          StatusView status = StatusView.of(state, cluster.time().nowMs() / 1000);
+          if (!status.cluster().failedOperations.isEmpty()) {
+            cleanUp(true);
+          }
+          status.uncertainty().holders().forEach(this::followRemedy);
         });
+  }
+
+  /** Follows the first remedy of a holder. {@link RemedyDrill} also tries the others. */
+  private void followRemedy(Holder holder) {
+    Remedy remedy = holder.remedies().get(0);
+    if (remedy == Remedy.REFRESH) {
+      injectEvent(new Event.HistoryCleared(null, holder.node(), false));
+    } else if (remedy == Remedy.RELEASE
+        && cluster.actualState().service(holder.node(), holder.resource()) == null) {
+      ask(
+          "release " + holder,
+          new Command.ReleaseResource(holder.resource(), holder.node()),
+          reply -> {});
+    }
+  }
+
+  /** Applies a change to the configuration that a random member reports. */
+  void edit(String what, Change change) {
+    queryState(state -> change(state, what, change));
   }
 
   /** Requests a graceful shutdown of a node, forced or not, or sometimes of the whole cluster. */

@@ -117,6 +117,7 @@ public final class SimulationRun {
     }
     this.operator = new SimulatedOperator(cluster, random.split());
     ServiceTruth truth = new ServiceTruth(cluster);
+    cluster.watch(new UntrackedServices(cluster, truth));
     RandomChoices observers = new RandomChoices(seed ^ OBSERVER_SALT);
     this.downtime =
         new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()), fencing);
@@ -224,6 +225,10 @@ public final class SimulationRun {
     randomFaults.plan(calm ? 1 : faults, faultPhaseMs);
     TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKET_SALT));
     tickets.plan(faultPhaseMs);
+    if (!ignoresQuorum()) {
+      new SafetySettingChanges(cluster, operator, new RandomChoices(~seed ^ REMEDY_SALT))
+          .plan(faultPhaseMs);
+    }
     changeMembers(new RandomChoices(~seed ^ MEMBERSHIP_SALT));
     session.run(faultPhaseMs, calm);
     randomFaults.end();
@@ -278,9 +283,7 @@ public final class SimulationRun {
   private void intervene() {
     randomFaults.restartStoppedNodes();
     diskLosses.recoverIfStuck();
-    operator.reenableAllResources();
-    operator.cleanUp(true);
-    operator.releaseStoppedInstances();
+    operator.followStatus();
   }
 
   private String summary() {

@@ -81,6 +81,9 @@ final class StatusChecker {
   private void check(StatusView view, long askedMs) {
     Reply.State state = view.state();
     long sinceMs = askedMs - lagMs();
+    if (cluster.network().reconnectDeadlineMs() > sinceMs && hasUndetectedLoss(state)) {
+      return; // After a broker outage, a node is lost only once it has had time to reconnect.
+    }
     Set<String> active = new TreeSet<>();
     Set<String> mentioned = new HashSet<>();
     for (JsonNode resource : view.document().get("resources").findParents("role")) {
@@ -103,6 +106,11 @@ final class StatusChecker {
     }
     checkMetrics(view, active, mentioned);
     checkHealth(view, sinceMs);
+  }
+
+  private boolean hasUndetectedLoss(Reply.State state) {
+    return cluster.all().stream()
+        .anyMatch(each -> !each.isOn() && (!each.votes() || state.members().contains(each.name())));
   }
 
   /** Returns how long a member may take to learn of a change. */

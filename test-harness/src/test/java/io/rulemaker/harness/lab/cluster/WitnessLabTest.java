@@ -1,6 +1,7 @@
 package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.harness.lab.LabException;
@@ -30,16 +31,17 @@ class WitnessLabTest {
     return owners;
   }
 
-  @Test
-  void stopsResourceOnIsolatedHostBeforePeerStartsIt() throws LabException {
-    try (LiveCluster cluster =
-        LiveCluster.start(
-            "witness",
-            RulemakerStack.withWitness().withShortTimeout(),
-            LabPlan.numbered(2),
-            "/usr/lib/ocf/resource.d/heartbeat/Dummy")) {
-      cluster.configure(
-          """
+  private static LiveCluster start() throws LabException {
+    return LiveCluster.start(
+        "witness",
+        RulemakerStack.withWitness().withShortTimeout(),
+        LabPlan.numbered(2),
+        "/usr/lib/ocf/resource.d/heartbeat/Dummy");
+  }
+
+  private static void startResource(LiveCluster cluster) throws LabException {
+    cluster.configure(
+        """
           <configuration>
             <crm_config><cluster_property_set id="cib-bootstrap-options"/></crm_config>
             <nodes/>
@@ -53,7 +55,13 @@ class WitnessLabTest {
             <constraints/>
           </configuration>
           """);
-      cluster.await("r runs", () -> owners(cluster).size() == 1);
+    cluster.await("r runs", () -> owners(cluster).size() == 1);
+  }
+
+  @Test
+  void stopsResourceOnIsolatedHostBeforePeerStartsIt() throws LabException {
+    try (LiveCluster cluster = start()) {
+      startResource(cluster);
       assertTrue(cluster.command("node1", "status").contains(":7820 has a vote"));
       String active = owners(cluster).get(0);
       String other = active.equals("node1") ? "node2" : "node1";
@@ -67,6 +75,27 @@ class WitnessLabTest {
           });
       assertEquals(
           true, cluster.json(other, "status", "--output-as=json").path("quorate").asBoolean());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void stopsWholeClusterWithoutWatchdogReset() throws LabException {
+    try (LiveCluster cluster = start()) {
+      startResource(cluster);
+      List<String> hosts = List.of("node1", "node2");
+      for (String host : hosts) {
+        cluster.lab().run(host, "touch", "/run/not-reset");
+      }
+
+      cluster.command("node1", "cluster", "stop", "--all");
+
+      for (String host : hosts) {
+        // Together, the two waits outlast the grace period and the watchdog.
+        cluster.lab().run(host, "sh", "-c", "sleep 15; test -e /run/not-reset");
+        assertFalse(cluster.lab().attempt(host, "rulemaker", "status").succeeded());
+      }
+      assertEquals(List.of(), owners(cluster));
     }
   }
 }
