@@ -41,6 +41,13 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     submit(new Event.HistoryCleared(null, null, false));
   }
 
+  private void leaveAfterFailedProbe() {
+    submit(new Event.AttributeChanged("c", "maintenance", "true"));
+    failAlways("c", "probe", ExitCode.ERROR);
+    submit(new Event.HistoryCleared("db", "c", false));
+    submit(new Event.ShutdownRequested("c"));
+  }
+
   private void assertUndisturbed() {
     assertEquals(
         List.of(),
@@ -169,6 +176,9 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
   static Stream<Arguments> disruptiveChanges() {
     String home = preferring("b");
     String group = home + "primitive ip Dummy\ngroup g ip db\n";
+    String ordered =
+        home
+            + "primitive ip Dummy meta requires=quorum\nlocation l ip 9: b\norder o Mandatory: ip db\n";
     String promoted = PROMOTED_ON_C.replace("eq c", "eq b");
     return Stream.of(true, false)
         .flatMap(
@@ -177,6 +187,13 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
                     Arguments.of(lost, home, home + "location move db inf: a\n"),
                     Arguments.of(lost, home, home.replace("Dummy", "Dummy params state=/new")),
                     Arguments.of(lost, group, group + "location move g inf: a\n"),
+                    Arguments.of(
+                        lost, group, group.replace("ip Dummy", "ip Dummy params state=/new")),
+                    Arguments.of(
+                        lost, group, group.replace("group g", "primitive fs Dummy\ngroup g fs")),
+                    Arguments.of(lost, ordered, ordered + "location move ip inf: a\n"),
+                    Arguments.of(
+                        lost, promoted, promoted.replace("Stateful", "Stateful params state=/new")),
                     Arguments.of(lost, promoted, promoted.replace("eq b", "eq a"))));
   }
 
@@ -186,10 +203,7 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     start(before);
     cluster.fencingWorks(false);
     if (!lost) {
-      submit(new Event.AttributeChanged("c", "maintenance", "true"));
-      failAlways("c", "probe", ExitCode.ERROR);
-      submit(new Event.HistoryCleared("db", "c", false));
-      submit(new Event.ShutdownRequested("c"));
+      leaveAfterFailedProbe();
     }
     cluster.machine("c").powerOff();
     cluster.run(10_000);
@@ -263,5 +277,25 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     assertRunsOn(node);
     assertEquals(0, cluster.nodesOf("other").size());
     assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void deferredPrerequisiteBlocksItsNewDependents() {
+    start(preferring("b"));
+    leaveAfterFailedProbe();
+    cluster.performed.clear();
+
+    configure(
+        preferring("b")
+            + """
+        primitive fs Dummy
+        primitive app Dummy
+        group g app
+        order first Mandatory: fs db
+        order second Mandatory: fs g
+        """);
+
+    assertUndisturbed();
+    assertEquals(0, cluster.nodesOf("fs").size() + cluster.nodesOf("app").size());
   }
 }

@@ -14,6 +14,7 @@ import io.rulemaker.scheduler.order.OrderingFixpoint;
 import io.rulemaker.scheduler.order.PlanFinalizer;
 import io.rulemaker.scheduler.place.Assignment;
 import io.rulemaker.scheduler.place.Constraints;
+import io.rulemaker.scheduler.place.HolderBans;
 import io.rulemaker.scheduler.place.NodeCriteria;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.place.UserFacts;
@@ -135,6 +136,7 @@ public final class Scheduler {
     Constraints.read(cluster);
     NodeCriteria.apply(cluster);
     ImplicitOrderings.add(cluster);
+    HolderBans.protectPrerequisites(cluster);
     ConfigurationChanges changes = ConfigurationChanges.check(cluster);
     Assignment.assignAll(cluster, scores);
     changes.checkDeferred();

@@ -41,6 +41,10 @@ final class PrimitiveActions {
 
   private void create() {
     stopDanglingMigrations();
+    if (placement.restartDeferred() && current == null && placement.assigned() != null) {
+      steps.perform(Task.START, true); // It would restart a dependent that cannot start (ST-28b).
+      return;
+    }
     boolean moves =
         current != null
             && placement.assigned() != null

@@ -148,7 +148,10 @@ public final class Placement {
     promotionVeto = source;
   }
 
-  /** Returns whether a changed definition must wait, because the start would be refused. */
+  /**
+   * Returns whether a restart or first start must wait, because a start that follows would be
+   * refused.
+   */
   public boolean restartDeferred() {
     return restartDeferred;
   }

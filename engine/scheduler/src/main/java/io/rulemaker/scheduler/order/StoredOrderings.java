@@ -56,11 +56,24 @@ final class StoredOrderings {
               "specify two different resources or actions");
           continue;
         }
+        if (then.required()
+            && (ordering.kinds() & (Kind.BLOCK | Kind.ASYM)) != 0
+            && isDeferredStart(first)) {
+          then.forbid();
+        }
         boolean abort =
             first.resource != null && first.resource == then.resource && endsMigration(first);
         Orderings.link(first, then, abort ? ordering.kinds() & ~Kind.FORCE : ordering.kinds());
       }
     }
+  }
+
+  /** A deferred start is optional, but nothing new may rely on it (ST-28b). */
+  private static boolean isDeferredStart(Action action) {
+    return action.is(Task.START)
+        && action.resource != null
+        && !action.resource.seen.active()
+        && action.resource.primitives().stream().anyMatch(each -> each.placement.restartDeferred());
   }
 
   private static boolean endsMigration(Action action) {

@@ -1,23 +1,31 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Ordering;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.HolderFacts;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * Avoids the starts and promotions that the leader's exclusion check would refuse, so that no
  * healthy instance is stopped or demoted for them (ST-28b).
  */
-record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnfenced) {
+public record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnfenced) {
   private static final String SOURCE = "possible-holder";
 
   static void apply(Cluster cluster) {
@@ -57,7 +65,7 @@ record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnfenced) 
       // Without quorum, a failed instance can restart only on its own node.
       boolean stays = cluster.quorate ? isHealthy(instance) : isOnOneNode(instance);
       if (instance.isManaged() && (held || (waits && stays))) {
-        pin(instance);
+        pin(cluster, instance);
       }
     }
     Clone clone = instances.get(0).enclosingClone();
@@ -66,9 +74,76 @@ record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnfenced) 
       long taken = staying.filter(each -> each.role() == Role.PROMOTED).count();
       taken += rivals.stream().filter(Holder::promoted).count();
       if (taken >= clone.settings.promotedMax()) {
-        clone.instances.stream()
-            .filter(each -> Instances.currentRole(each) != Role.PROMOTED)
-            .forEach(each -> each.placement.vetoPromotion(SOURCE));
+        vetoPromotions(clone);
+        if (instances.stream().anyMatch(each -> each.role() == Role.PROMOTED)) {
+          instances.stream()
+              .filter(HolderBans::isHealthy)
+              .forEach(each -> each.placement.deferRestart());
+        }
+      }
+    }
+  }
+
+  private static void vetoPromotions(Clone clone) {
+    clone.instances.stream()
+        .filter(each -> Instances.currentRole(each) != Role.PROMOTED)
+        .forEach(each -> each.placement.vetoPromotion(SOURCE));
+  }
+
+  /**
+   * Defers the changes to other resources that would restart an instance whose own restart is
+   * deferred. All orderings must have been stored.
+   */
+  public static void protectPrerequisites(Cluster cluster) {
+    Deque<Resource> pending = new ArrayDeque<>();
+    cluster.primitives().stream()
+        .filter(each -> each.placement.restartDeferred())
+        .forEach(pending::add);
+    if (pending.isEmpty()) {
+      return;
+    }
+    Map<Resource, List<Ordering>> byDependent =
+        cluster.orderings.stream()
+            .filter(HolderBans::restartsDependent)
+            .collect(
+                Collectors.groupingBy(Ordering::thenResource, HashMap::new, Collectors.toList()));
+    while (!pending.isEmpty()) {
+      for (Resource each = pending.poll(); each != null; each = each.parent) {
+        for (Ordering ordering : byDependent.getOrDefault(each, List.of())) {
+          freeze(cluster, ordering.firstResource());
+          pending.addAll(ordering.firstResource().primitives());
+        }
+        byDependent.remove(each);
+      }
+    }
+  }
+
+  private static boolean restartsDependent(Ordering ordering) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    return first != null
+        && then != null
+        && first != then
+        && !first.isAncestorOf(then)
+        && !then.isAncestorOf(first)
+        && (ordering.kinds() & Kind.FORCE) != 0
+        && (ordering.thenTask() == Task.START || ordering.thenTask() == Task.PROMOTE);
+  }
+
+  /** Keeps a resource as it is, unless it has failed or must leave its node. */
+  private static void freeze(Cluster cluster, Resource resource) {
+    for (Primitive instance : resource.primitives()) {
+      Node node = instance.currentNode();
+      if (!resource.seen.active()) {
+        instance.placement.deferRestart();
+      } else if (isHealthy(instance)
+          && node.available()
+          && instance.placement.allowed().contains(node)
+          && instance.placement.allowed().score(node) >= 0) {
+        pin(cluster, instance);
+        if (instance.role() == Role.PROMOTED && instance.enclosingClone() != null) {
+          vetoPromotions(instance.enclosingClone());
+        }
       }
     }
   }
@@ -81,7 +156,7 @@ record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnfenced) 
     return instance.seen.activeOn.size() == 1 && instance.currentNode().isOnlineAndClean();
   }
 
-  private void pin(Primitive instance) {
+  private static void pin(Cluster cluster, Primitive instance) {
     for (Node node : instance.placement.allowed().present()) {
       if (node != instance.currentNode()) {
         NodeScores.ban(cluster, instance, node, SOURCE);
