@@ -4,7 +4,6 @@ cluster: |
   node 2: n2
   primitive db Dummy op monitor interval=10s
   property stonith-watchdog-timeout=10s witness=w
-quorum: {two-node: true}
 steps:
   - wait: 10s
   - step: no operator changes the configuration between the two shutdowns

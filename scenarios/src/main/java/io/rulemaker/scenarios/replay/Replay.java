@@ -136,7 +136,9 @@ public final class Replay {
     Set<String> nodes = configuredNodes();
     boolean two = nodes.size() == 2;
     Scenario.Quorum rule =
-        scenario.quorum() != null ? scenario.quorum() : new Scenario.Quorum(two, two, false, null);
+        scenario.quorum() != null
+            ? scenario.quorum()
+            : new Scenario.Quorum(two, false, false, null);
     return new QuorumCounter.Settings(
         nodes, rule.twoNode(), rule.waitForAll(), rule.autoTieBreaker(), rule.tieBreaker());
   }
