@@ -192,8 +192,12 @@ final class DowntimeChecker {
       if (last.toMs() > toMs) {
         throw violation(last, "was down", real.fromMs(), real.toMs());
       }
+      Stream<Interruption> unknown =
+          truth.wasUnverifiable(name, real)
+              ? IncidentFinder.in(timeline).stream().flatMap(each -> each.unknown().stream())
+              : Stream.empty();
       boolean reported =
-          outages.stream()
+          Stream.concat(outages.stream(), unknown)
               .filter(each -> each.service().equals(name))
               .anyMatch(each -> each.confirmedMs() < toMs && each.endMs() > fromMs);
       if (!reported && (wasObserved(fromMs, toMs) || sawRecovery(name, real, timeline.toMs()))) {

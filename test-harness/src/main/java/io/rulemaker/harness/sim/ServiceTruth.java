@@ -3,6 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
@@ -63,6 +64,15 @@ final class ServiceTruth implements Watcher {
   /** The nodes that have shut down gracefully, and have neither been probed nor fenced since. */
   private final Set<String> departed = new HashSet<>();
 
+  /**
+   * For each clone, the nodes that started it and have had no stop, probe or fencing to show that
+   * it ended.
+   */
+  private final Map<String, Set<String>> unreleased = new HashMap<>();
+
+  /** For each clone, the times at which an instance started while another one was unreleased. */
+  private final Map<String, Set<Long>> overlappingStartsMs = new HashMap<>();
+
   ServiceTruth(VirtualCluster cluster) {
     this.cluster = cluster;
   }
@@ -82,14 +92,38 @@ final class ServiceTruth implements Watcher {
     }
     if (request.is(Task.START)) {
       startedInstances.put(List.of(name(request), node), request.resource());
+      recordCloneStart(node, request);
     }
     if (request.is(Task.MIGRATE_FROM)) {
       set(name(request), request.meta().get("migrate_source"), State.EITHER);
     }
   }
 
+  private void recordCloneStart(String node, OperationRequest request) {
+    Set<String> nodes = unreleased.computeIfAbsent(name(request), key -> new HashSet<>());
+    nodes.add(node);
+    if (nodes.size() > 1 && Integers.parse(request.meta().get("clone_max"), 1) > 1) {
+      overlappingStartsMs
+          .computeIfAbsent(name(request), key -> new HashSet<>())
+          .add(cluster.time().nowMs());
+    }
+  }
+
+  /**
+   * Returns whether an outage ended before a stop, probe or fencing had confirmed it: the service
+   * recovered by itself, or another instance of its clone was started.
+   */
+  boolean wasUnverifiable(String service, Period outage) {
+    return totalMs(service, null, State.UP, outage.toMs(), outage.toMs() + 1) > 0
+        || overlappingStartsMs.getOrDefault(service, Set.of()).contains(outage.toMs());
+  }
+
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
+    if ((request.is(Task.STOP) && result.exitCode() == ExitCode.OK)
+        || (request.probes() && result.exitCode() == ExitCode.NOT_RUNNING)) {
+      unreleased.computeIfAbsent(name(request), key -> new HashSet<>()).remove(node);
+    }
     if (request.probes()) {
       probeEndMs.put(List.of(name(request), node), cluster.time().nowMs());
     }
@@ -199,6 +233,7 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void fenced(String node) {
+    unreleased.values().forEach(nodes -> nodes.remove(node));
     detectSilentFailures(node);
   }
 
