@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.status.HolderFacts;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -56,10 +57,8 @@ final class StoredOrderings {
               "specify two different resources or actions");
           continue;
         }
-        if (then.required()
-            && (ordering.kinds() & (Kind.BLOCK | Kind.ASYM)) != 0
-            && isDeferredStart(first)) {
-          then.forbid();
+        if ((ordering.kinds() & (Kind.BLOCK | Kind.ASYM)) != 0 && isDeferredStart(first)) {
+          forbidIfRequired(then);
         }
         boolean abort =
             first.resource != null && first.resource == then.resource && endsMigration(first);
@@ -74,6 +73,18 @@ final class StoredOrderings {
         && action.resource != null
         && !action.resource.seen.active()
         && action.resource.primitives().stream().anyMatch(each -> each.placement.restartDeferred());
+  }
+
+  /** Forbids an action, and the same action of its resource's members, where they are required. */
+  private static void forbidIfRequired(Action action) {
+    List<Action> actions = new ArrayList<>(List.of(action));
+    if (action.isCollective()) {
+      action
+          .resource
+          .primitives()
+          .forEach(each -> actions.addAll(Actions.withTask(each, action.task(), null)));
+    }
+    actions.stream().filter(Action::required).forEach(Action::forbid);
   }
 
   private static boolean endsMigration(Action action) {
