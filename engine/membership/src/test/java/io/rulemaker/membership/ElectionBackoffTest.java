@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -49,6 +50,25 @@ class ElectionBackoffTest {
       assertTrue(cluster.virtual.leader() != null, cluster::describe);
       cluster.machine(leader).start();
       cluster.settle();
+    }
+  }
+
+  @Test
+  void fastRollingRestartDoesNotDelayElections() {
+    cluster.startAll();
+    cluster.settle();
+    for (int i = 0; i < 5; i++) {
+      String leader = cluster.machine("a").state().leader();
+      cluster.machine(leader).answer(new Command.Leave(leader));
+      for (int ms = 0; ms < 10_000 && cluster.machine(leader).left == null; ms += 10) {
+        cluster.run(10);
+      }
+      cluster.run(ScriptedCluster.LEASE_MS / 2);
+
+      assertNotNull(cluster.machine(leader).left);
+      assertTrue(cluster.virtual.leader() != null, cluster::describe);
+      cluster.machine(leader).start();
+      cluster.run(ScriptedCluster.LEASE_MS / 2);
     }
   }
 }

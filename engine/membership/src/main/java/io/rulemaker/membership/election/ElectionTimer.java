@@ -1,5 +1,6 @@
 package io.rulemaker.membership.election;
 
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
@@ -7,6 +8,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Watchdogs;
+import io.rulemaker.membership.status.StatusReplica;
 
 /**
  * Determines when a member without a leader starts an election. The members take turns in the order
@@ -37,6 +39,7 @@ public final class ElectionTimer {
   private final Quorum quorum;
   private final LocalPolicies localPolicies;
   private final Watchdogs watchdog;
+  private final StatusReplica replica;
   private boolean hasSeenLeader;
   private String lostLeader;
 
@@ -61,6 +64,7 @@ public final class ElectionTimer {
     this.quorum = member.quorum();
     this.localPolicies = member.localPolicies();
     this.watchdog = member.watchdog();
+    this.replica = member.replica();
   }
 
   public void recordLeaderFound() {
@@ -127,6 +131,16 @@ public final class ElectionTimer {
   public void recordLeaderLoss(String leader) {
     lostLeader = leader;
     recordTermEnd();
+    if (elections > 0 && isShuttingDown(leader)) {
+      elections = 0; // However short its term was, the election did not fail.
+    }
+  }
+
+  private boolean isShuttingDown(String node) {
+    StatusReplica.NodeEntry entry = replica.node(node);
+    return entry != null
+        && StatusDocument.transientAttribute(StatusReplica.stateOf(entry.copy()), "shutdown")
+            != null;
   }
 
   /** Records that this member has stopped leading or following, which may be a failed election. */
