@@ -47,7 +47,11 @@ record SafetySettingChanges(
           .getOrCreateChild("resources")
           .add("primitive", "fencing")
           .set("class", "stonith")
-          .set("type", "fence_sim");
+          .set("type", "fence_sim")
+          .getOrCreateChild("operations")
+          .add("op", "fencing-monitor")
+          .set("name", "monitor")
+          .set("interval", "60s");
     }
   }
 }

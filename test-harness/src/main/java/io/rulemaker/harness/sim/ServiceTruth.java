@@ -73,6 +73,8 @@ final class ServiceTruth implements Watcher {
   /** For each clone, the times at which an instance started while another one was unreleased. */
   private final Map<String, Set<Long>> overlappingStartsMs = new HashMap<>();
 
+  private long lossDetectionAtPowerOffMs;
+
   ServiceTruth(VirtualCluster cluster) {
     this.cluster = cluster;
   }
@@ -215,6 +217,7 @@ final class ServiceTruth implements Watcher {
   @Override
   public void poweredOff(String node) {
     poweredOffMs.put(node, cluster.time().nowMs());
+    lossDetectionAtPowerOffMs = cluster.lossDetectionMs();
     changing.keySet().removeIf(key -> key.get(1).equals(node));
     probeEndMs.keySet().removeIf(key -> key.get(1).equals(node));
     for (String service : services()) {
@@ -260,6 +263,11 @@ final class ServiceTruth implements Watcher {
   private static State at(NavigableMap<Long, State> states, long atMs) {
     Map.Entry<Long, State> change = states == null ? null : states.floorEntry(atMs);
     return change == null ? State.DOWN : change.getValue();
+  }
+
+  /** Returns the loss detection time that applied to the last power loss, in ms. */
+  long lossDetectionAtPowerOffMs() {
+    return lossDetectionAtPowerOffMs;
   }
 
   /** Returns when a node last lost power; 0 if it never did. */

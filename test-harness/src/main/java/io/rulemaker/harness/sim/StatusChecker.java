@@ -115,7 +115,7 @@ final class StatusChecker {
 
   /** Returns how long a member may take to learn of a change. */
   private long lagMs() {
-    return 3 * cluster.lossDetectionMs();
+    return 3 * Math.max(cluster.lossDetectionMs(), truth.lossDetectionAtPowerOffMs());
   }
 
   private boolean was(ServiceTruth.State real, String service, String node, long sinceMs) {
