@@ -131,4 +131,25 @@ class ReplayPageTest {
     browser.await(
         "[...document.querySelectorAll('.events .news')].some(e => e.innerText.includes('n3 succeeded'))");
   }
+
+  @Test
+  void showsAllNodesOfCloneAndEachInstanceOnce() throws Exception {
+    String scenario =
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          node 3: n3
+          property stonith-enabled=false
+          primitive db ocf:pacemaker:Stateful
+          clone db-clone db meta promotable=true
+          location primary db-clone role=Promoted 100: n2
+        steps:
+          - wait: 10s
+        """;
+    openReplay(Files.writeString(directory.resolve("clone.yaml"), scenario), 0);
+    browser.await("[...document.querySelectorAll('.stay')].some(e => e.title === 'n1, n2, n3')");
+    browser.await(
+        "[...document.querySelectorAll('.chip')].map(e => e.innerText).join() === 'db,db (promoted),db'");
+  }
 }

@@ -66,6 +66,7 @@ export class Timeline extends Component {
           h('h2', {}, node, isDown(events, node, at) && h('small', {class: 'bad'}, t('absent')),
             isolated.includes(node) && h('small', {class: 'warn'}, t('isolated'))),
           runPeriods.filter(period => period.node === node && period.fromMs <= at && period.toMs > at)
+            .filter((period, i, here) => !here.some(other => other.service === `${period.service} (promoted)`))
             .map(period => h('span', {class: 'chip', key: period.service, 'data-moves': period.service}, period.service)),
           actions.filter(action => action.node === node && action.fromMs <= at && action.toMs > at)
             .map(action => h('span', {class: 'chip busy'}, `${action.task} ${action.resource}`))))),
@@ -83,8 +84,8 @@ export class Timeline extends Component {
             ]);
           }),
         services.map(service => lane(service, [
-          ...runPeriods.filter(period => period.service === service && visible(period.fromMs, period.toMs)).map(period =>
-            h('i', {class: 'stay', style: place(period.fromMs, period.toMs), title: period.node}, period.node)),
+          ...stays(runPeriods.filter(period => period.service === service && visible(period.fromMs, period.toMs))).map(stay =>
+            h('i', {class: 'stay', style: place(stay.fromMs, stay.toMs), title: stay.nodes}, stay.nodes)),
           ...gaps(runPeriods.filter(period => period.service === service), timeline.toMs)
             .filter(gap => visible(gap.fromMs, gap.toMs)).map(gap =>
               h('i', {class: gap.down ? 'gap' : 'unknown', style: place(gap.fromMs, gap.toMs), title: gapLabel(gap)},
@@ -111,6 +112,15 @@ const lane = (name, bars) =>
   h('div', {class: 'lane'}, h('b', {title: name}, name), h('span', {}, bars));
 
 const seconds = ms => (ms / 1000).toFixed(1);
+
+/** Divides the run periods of a service into periods that do not overlap, each with all its nodes. */
+function stays(runPeriods) {
+  const bounds = [...new Set(runPeriods.flatMap(period => [period.fromMs, period.toMs]))].sort((a, b) => a - b);
+  return bounds.slice(1).map((toMs, i) => {
+    const nodes = runPeriods.filter(period => period.fromMs < toMs && period.toMs >= toMs).map(period => period.node);
+    return {fromMs: bounds[i], toMs, nodes: [...new Set(nodes)].sort().join(', ')};
+  }).filter(stay => stay.nodes);
+}
 
 /** Returns the periods in which a required service was not confirmed running. */
 function gaps(runPeriods, end) {
