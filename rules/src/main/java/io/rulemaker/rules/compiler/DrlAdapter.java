@@ -28,6 +28,7 @@ import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.ForallDescr;
 import org.drools.drl.ast.descr.FromDescr;
 import org.drools.drl.ast.descr.FunctionImportDescr;
+import org.drools.drl.ast.descr.GroupByDescr;
 import org.drools.drl.ast.descr.ImportDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
@@ -75,6 +76,7 @@ final class DrlAdapter {
       addSemicolons(code);
     }
     parsed.descriptor().getRules().forEach(adapter::replaceUnifications);
+    Conditions.find(parsed.descriptor(), PatternDescr.class).forEach(DrlAdapter::requireResults);
     Conditions.find(parsed.descriptor(), ForallDescr.class).forEach(DrlAdapter::holdIfEmpty);
     for (RuleDescr rule : parsed.descriptor().getRules()) {
       adapter.separateResultConstraints(rule);
@@ -154,6 +156,23 @@ final class DrlAdapter {
     if (!forall.isSinglePattern()
         && forall.getSelfJoinConstraint() instanceof ExprConstraintDescr join) {
       join.setExpression(forall.getBasePattern().getIdentifier() + " == this");
+    }
+  }
+
+  /**
+   * Makes an {@code accumulate} fail if a function has no result, such as the maximum of nothing.
+   * Drools does so only if there is a single function.
+   */
+  @SuppressWarnings("unchecked")
+  private static void requireResults(PatternDescr result) {
+    if (result.getSource() instanceof AccumulateDescr accumulate
+        && (accumulate.isMultiFunction() || accumulate instanceof GroupByDescr)) {
+      for (var call : accumulate.getFunctions()) {
+        if (call.getBind() != null && call.getFunction().matches("min|max|average")) {
+          ((List<BaseDescr>) result.getDescrs())
+              .add(0, constraint(call.getBind() + " != null", result));
+        }
+      }
     }
   }
 
