@@ -45,6 +45,18 @@ public record ImpliedOrder(
     return new ImpliedOrder(first, then, reversed, kinds | other.kinds, both);
   }
 
+  /**
+   * Keeps a start or promotion that never runs from triggering another one. This affects only
+   * overrides, because the built-in rules block the second action instead.
+   */
+  ImpliedOrder withConditionalTrigger() {
+    boolean activates = List.of(Task.START, Task.PROMOTE).containsAll(List.of(first, then));
+    return activates && (kinds & (Kind.FORCE | Kind.BLOCK)) == Kind.FORCE
+        ? new ImpliedOrder(
+            first, then, reversed, (kinds & ~Kind.FORCE) | Kind.FORCE_IF_RUNNABLE, rules)
+        : this;
+  }
+
   /** Returns whether either task is a promotion or demotion. */
   public boolean involvesPromotion() {
     return Tasks.isPromoteOrDemote(first) || Tasks.isPromoteOrDemote(then);

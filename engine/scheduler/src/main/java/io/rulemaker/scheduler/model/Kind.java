@@ -86,5 +86,8 @@ public final class Kind {
   /** The ordering is kept even if it makes a launcher wait for its own guest node (OG-35). */
   public static final int GUEST_OK = 1 << 20;
 
+  /** Like {@link #FORCE} if {@code first} is runnable, and like {@link #ORDER} otherwise. */
+  public static final int FORCE_IF_RUNNABLE = 1 << 21;
+
   private Kind() {}
 }

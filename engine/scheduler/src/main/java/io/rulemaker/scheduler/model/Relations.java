@@ -56,6 +56,6 @@ public final class Relations {
               }
             })
         .ask(phase, fact, ActionOrder.class);
-    return List.copyOf(byTasks.values());
+    return byTasks.values().stream().map(ImpliedOrder::withConditionalTrigger).toList();
   }
 }

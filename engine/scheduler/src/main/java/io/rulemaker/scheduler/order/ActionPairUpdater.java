@@ -44,6 +44,11 @@ final class ActionPairUpdater {
       case Kind.ELSE_REAL -> makeReal(first, then);
       case Kind.BLOCK -> block(first, then, view);
       case Kind.FORCE -> force(first, then, view);
+      case Kind.FORCE_IF_RUNNABLE -> {
+        if ((view & ActionViews.RUNNABLE) != 0) {
+          force(first, then, view);
+        }
+      }
       case Kind.RESTART -> {
         if (resource instanceof Primitive) {
           coupleRestart(first, then);

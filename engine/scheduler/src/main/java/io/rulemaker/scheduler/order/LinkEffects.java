@@ -24,6 +24,7 @@ final class LinkEffects {
   private final Changes changes;
   private final ActionViews views;
   private final LinkPropagation links;
+  private boolean runnabilityKnown;
 
   /**
    * The number of runnable predecessors counted so far for each action that requires a minimum
@@ -71,6 +72,9 @@ final class LinkEffects {
               ? links.push(resource, first, then, node, view, Kind.FORCE)
               : requireIf((view & ActionViews.OPTIONAL) == 0, then, first);
     }
+    if (link.has(Kind.FORCE_IF_RUNNABLE) && runnabilityKnown && resource != null) {
+      changed |= links.push(resource, first, then, node, view, Kind.FORCE_IF_RUNNABLE);
+    }
     if (link.has(Kind.RESTART) && resource != null) {
       changed |= links.push(resource, first, then, node, view, Kind.RESTART);
     }
@@ -112,6 +116,11 @@ final class LinkEffects {
               : forbidIf(unrunnable, then, first);
     }
     return changed;
+  }
+
+  /** Applies {@link Kind#FORCE_IF_RUNNABLE} from now on. Its effect cannot be undone. */
+  void enableConditionalTriggers() {
+    runnabilityKnown = true;
   }
 
   private void count(Action then) {

@@ -16,6 +16,9 @@ public final class OrderingFixpoint {
     RestartProbes restartProbes = new RestartProbes(cluster);
     ProbeOrderings.add(cluster);
     propagation.updateAll(cluster.actions);
+    if (!cluster.policies.changes().isEmpty()) {
+      propagation.applyConditionalTriggers(cluster.actions);
+    }
     restartProbes.add();
     InvalidLinks.disable(cluster);
   }

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Propagates flags along links (OG-22, OG-25). An update examines all inputs of an action, and each
@@ -50,6 +51,26 @@ final class Propagation {
       update(actions.get(i));
       runDeferredUpdates();
     }
+  }
+
+  /** Applies the triggers that depend on whether an action runs, now that this is known. */
+  void applyConditionalTriggers(List<Action> actions) {
+    if (conditionalTriggers(actions).findAny().isPresent()) {
+      effects.enableConditionalTriggers();
+      changes.markAllChanged();
+      updateAll(actions);
+      conditionalTriggers(actions)
+          .forEach(
+              link ->
+                  link.replace(
+                      Kind.FORCE_IF_RUNNABLE, link.other.runnable() ? Kind.FORCE : Kind.ORDER));
+    }
+  }
+
+  private static Stream<Link> conditionalTriggers(List<Action> actions) {
+    return actions.stream()
+        .flatMap(then -> then.inputs.stream())
+        .filter(link -> link.has(Kind.FORCE_IF_RUNNABLE));
   }
 
   private void runDeferredUpdates() {
