@@ -3,6 +3,7 @@ package io.rulemaker.rules.act;
 /**
  * The verdict of the no-quorum policy on a start or promotion.
  *
+ * @param permission whether the action may run
  * @param reason the reason displayed if the action is blocked; otherwise null
  * @param atMostUnpromoted whether the resource is limited to the Unpromoted role
  */

@@ -3,6 +3,7 @@ package io.rulemaker.rules.check;
 import io.rulemaker.rules.check.PolicySummary.Rule;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,9 @@ final class BuiltInPackage {
   private final Collection<String> files;
   private final Map<String, List<String>> bodies = new TreeMap<>();
   private final Set<String> matched = new HashSet<>();
-  private final Set<String> concluded = new HashSet<>();
+
+  /** For each concluded type, the types that its rules match. */
+  private final Map<String, Set<String>> concluded = new HashMap<>();
 
   /** The names of the rules that are annotated with {@code ProtectsData}. */
   private final Set<String> protecting = new HashSet<>();
@@ -53,7 +56,10 @@ final class BuiltInPackage {
     parsed.descriptor().getRules().forEach(rule -> bodies.put(rule.getName(), source.body(rule)));
     for (Rule rule : PolicyChecker.summarize(source, parsed).rules()) {
       matched.addAll(rule.matches());
-      concluded.addAll(rule.concludes());
+      rule.concludes()
+          .forEach(
+              type ->
+                  concluded.computeIfAbsent(type, any -> new HashSet<>()).addAll(rule.matches()));
       if (rule.annotations().contains("ProtectsData")) {
         protecting.add(rule.name());
         protectedTypes.addAll(rule.concludes());
@@ -152,10 +158,17 @@ final class BuiltInPackage {
 
   /** Returns whether a built-in rule of the package matches or concludes a type. */
   boolean uses(String type) {
-    return matched.contains(type) || concluded.contains(type);
+    return matched.contains(type) || concluded.containsKey(type);
   }
 
   boolean concludes(String type) {
-    return concluded.contains(type);
+    return concluded.containsKey(type);
+  }
+
+  /** Returns the types from which a type is concluded. A declared type can follow from any. */
+  Set<String> matchedFor(Type conclusion) {
+    return conclusion.declared() != null
+        ? matched
+        : concluded.getOrDefault(conclusion.name(), Set.of());
   }
 }

@@ -97,7 +97,7 @@ public final class PolicyChecker {
     analyses.forEach(analysis -> warnings.addAll(analysis.warnings));
     PolicySummary summary = summary(flow);
     if (problems.isEmpty() && names.overridesBuiltIn()) {
-      checkChanges(summary);
+      checkChanges(summary, flow);
     }
     return summary;
   }
@@ -118,12 +118,15 @@ public final class PolicyChecker {
         .ifPresent(mistake -> (usable ? warnings : problems).add(mistake.diagnostic()));
   }
 
-  private void checkChanges(PolicySummary summary) {
+  private void checkChanges(PolicySummary summary, FactFlow flow) {
     if (builtIn.isEmpty()) {
       String format = "package '%s' has no built-in rules; list them with 'rulemaker policy rules'";
       problems.add(new Mistake(1, format, packageName()).diagnostic());
     } else {
       summary.rules().forEach(rule -> attempt(() -> builtIn.checkChange(rule)));
+      rules.forEach(
+          (rule, analysis) ->
+              attempt(() -> Questions.check(analysis, source.body(rule), flow, builtIn)));
     }
   }
 

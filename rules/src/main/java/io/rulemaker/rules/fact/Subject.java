@@ -6,7 +6,8 @@ package io.rulemaker.rules.fact;
  * fact supplies the names. An ordering constraint has one subject for each of its resources.
  *
  * @param resource the resource; empty if the decision is about a node
- * @param node the node; empty if the decision does not depend on a node
+ * @param node the node; empty if the decision does not depend on a node. {@code policy check}
+ *     rejects the use of a field that is always empty.
  * @param implied whether the resource is a group, clone, bundle or cloned resource that includes
  *     the actual subject
  */

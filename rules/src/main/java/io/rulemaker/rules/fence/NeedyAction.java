@@ -2,7 +2,7 @@ package io.rulemaker.rules.fence;
 
 /**
  * An action that requires fencing or quorum, in a transition that fences a node (specification
- * F-18).
+ * F-18). The subject's node is the fencing target.
  *
  * @param needsFencing true if the action requires all fencing to be complete, false if it requires
  *     quorum

@@ -1,6 +1,10 @@
 package io.rulemaker.rules.fence;
 
-/** The decision to fence or shut down a node. */
+/**
+ * The decision to fence or shut down a node.
+ *
+ * @param fate what happens to the node
+ */
 public record NodeFate(Fate fate) {
   /** The possible decisions. A node that needs no action gets no decision. */
   public enum Fate {

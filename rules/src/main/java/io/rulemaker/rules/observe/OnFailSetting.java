@@ -3,8 +3,7 @@ package io.rulemaker.rules.observe;
 /**
  * The settings of an operation from which the built-in {@code on-fail} rules conclude how to react
  * if it fails. It does not mean that anything has failed; actual failures are {@code
- * OperationFailed} events. Only overrides in the package {@code io.rulemaker.policies.observe} can
- * match it.
+ * OperationFailed} events. The subject's node is the node of the operation.
  *
  * @param task the operation name
  * @param onFail its {@code on-fail} in lower case; empty if no valid value is configured

@@ -5,5 +5,7 @@ package io.rulemaker.rules.observe;
  * (specification ST-9).
  *
  * @param policy the effective no-quorum policy
+ * @param quorate whether the partition has quorum
+ * @param online whether the node is online
  */
 public record QuorumLoss(String policy, boolean quorate, boolean online) {}

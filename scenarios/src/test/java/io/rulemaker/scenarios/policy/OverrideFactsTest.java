@@ -7,6 +7,8 @@ import static io.rulemaker.scenarios.policy.PolicyReplay.passes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that overrides of built-in rules see the cluster in every phase. */
 class OverrideFactsTest {
@@ -106,5 +108,67 @@ class OverrideFactsTest {
         end
         """;
     passes(directory, GROUP, policy, "node-lost: [n2, n3], expect: {running: {shop: n1}}");
+  }
+
+  @Test
+  void onFailRuleSeesNodeOfFailure() throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.observe;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.observe.*;
+        rule "a node where a resource does not stop is fenced"
+        when
+          OnFailSetting( onFail == "", task == "stop" )
+          Subject( $node : node )
+        then insertLogical( new FailureReaction( $node == "n1" ? "block" : "fence" ) );
+        end
+        """;
+    passes(
+        directory,
+        APP + FENCE_DEVICE + "location home app 100: n1",
+        policy,
+        "operation-fails: {resource: app, operation: stop}, stop: app, expect: {fenced: [], blocked: app}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, app, a",
+    "a, app, base",
+    "shop, app, web",
+    "a, shop, a",
+    "db-clone, app, db-clone",
+    "a, copies, a",
+    "db-clone, copies, db-clone"
+  })
+  void startThatNeverRunsTriggersNothing(String first, String then, String stopped)
+      throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.order;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.order.*;
+        rule "a mandatory symmetrical ordering stops or demotes the dependent resource if the first cannot run"
+        when OrderedActions() Subject( resource == "base" )
+        then insertLogical( new ActionOrder( "start", "start", OrderEffect.BLOCK ) );
+        end
+        """;
+    String resources =
+        """
+        primitive base Dummy
+        primitive a Dummy
+        primitive copy Dummy
+        clone copies copy meta interleave=true
+        order strict Mandatory: base a
+        order loose Mandatory: %s %s
+        rsc_defaults resource-stickiness=1
+        """
+            .formatted(first, then);
+    passes(
+        directory,
+        APP + GROUP + PolicyReplay.CLONE + resources,
+        policy,
+        "stop: %s, expect: {done: stop %s, not-done: stop %s}".formatted(stopped, first, then),
+        "start: %s, expect: {order: [stop %2$s, start %2$s]}".formatted(stopped, then));
   }
 }

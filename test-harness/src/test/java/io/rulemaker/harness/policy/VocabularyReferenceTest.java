@@ -4,30 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.check.Questions;
 import io.rulemaker.rules.check.Vocabulary;
-import io.rulemaker.rules.observe.OnFailSetting;
-import io.rulemaker.rules.order.ActionOrder;
-import io.rulemaker.rules.order.OrderedActions;
-import io.rulemaker.rules.relate.BlockDependent;
-import io.rulemaker.rules.relate.BlockedPrimary;
-import io.rulemaker.rules.relate.CloneSetting;
-import io.rulemaker.rules.relate.ColocationSetting;
-import io.rulemaker.rules.relate.DependentRole;
-import io.rulemaker.rules.relate.GroupMember;
-import io.rulemaker.rules.relate.Interleave;
-import io.rulemaker.rules.relate.MandatoryColocation;
-import io.rulemaker.rules.relate.MemberColocation;
-import io.rulemaker.rules.relate.PrimaryRole;
-import io.rulemaker.rules.relate.ResourceLifecycle;
+import io.rulemaker.rules.observe.NodeJoining;
+import io.rulemaker.rules.observe.UnfencedNodeState;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,23 +34,7 @@ import org.junit.jupiter.api.Test;
 class VocabularyReferenceTest {
   private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");
   private static final Path SOURCES = Path.of("../rules/src/main/java");
-  private static final List<Class<? extends Record>> RELATION_FACTS =
-      List.of(
-          GroupMember.class,
-          CloneSetting.class,
-          ResourceLifecycle.class,
-          ColocationSetting.class,
-          BlockedPrimary.class,
-          OrderedActions.class);
-  private static final List<Class<? extends Record>> RELATION_CONCLUSIONS =
-      List.of(
-          ActionOrder.class,
-          MemberColocation.class,
-          Interleave.class,
-          MandatoryColocation.class,
-          DependentRole.class,
-          PrimaryRole.class,
-          BlockDependent.class);
+
   private static final Pattern COMMENT =
       Pattern.compile("/\\*\\*(.*?)\\*/\\s*(?:@.*?\\n)*", Pattern.DOTALL);
 
@@ -105,22 +83,64 @@ class VocabularyReferenceTest {
     for (Class<? extends Record> fact : Vocabulary.OVERRIDE_FACTS) {
       append(text, fact, false);
     }
-    append(text, OnFailSetting.class, false);
+
     text.append("## What rules conclude\n\n");
     for (Class<? extends Record> demand : Vocabulary.CONCLUSION_TYPES) {
       append(text, demand, true);
     }
-    text.append("## Facts of the colocation and ordering rules\n\n");
+    Set<Class<?>> listed = new HashSet<>(Vocabulary.FACTS);
+    listed.addAll(Vocabulary.CONCLUSION_TYPES);
+    StringBuilder types = new StringBuilder();
     text.append(
-        "Only [overrides](policies.md#colocation-and-ordering-rules) can use these types.\n\n");
-    for (Class<? extends Record> fact : RELATION_FACTS) {
-      append(text, fact, false);
+        """
+        ## Types for overrides
+
+        Only [overrides](policies.md#change-a-built-in-rule) can use these types. The scheduler \
+        presents one of the following facts at a time, with a [`Subject`](#subject), and reads only \
+        the conclusions in its row. The packages are in `io.rulemaker.policies`.
+
+        | package | fact | fields of `Subject` | conclusions |
+        |---|---|---|---|
+        """);
+    Map<String, Set<String>> rows = new TreeMap<>();
+    for (String file : BuiltInTexts.all().values()) {
+      String phase = file.substring(0, file.indexOf(';')).replaceAll(".*\\.", "");
+      for (String rule : phase.equals("control") ? new String[0] : file.split("\nrule ")) {
+        List<Class<? extends Record>> concluded = find("insertLogical\\(\\s*(?:new )?(\\w+)", rule);
+        for (Class<? extends Record> type : find("\\b([A-Z]\\w+)(?:\\.\\w+)?\\(", rule)) {
+          if (listed.add(type)) {
+            append(types, type, concluded.contains(type));
+          }
+          List<String> fields = Questions.SUBJECT_FIELDS.get(type.getSimpleName());
+          if (fields != null) {
+            String row =
+                "| %s | %s | %s | "
+                    .formatted(
+                        phase, link(type), fields.isEmpty() ? "none" : String.join(", ", fields));
+            concluded.forEach(
+                each -> rows.computeIfAbsent(row, any -> new TreeSet<>()).add(link(each)));
+          }
+        }
+      }
     }
-    text.append("## Conclusions of the colocation and ordering rules\n\n");
-    for (Class<? extends Record> conclusion : RELATION_CONCLUSIONS) {
-      append(text, conclusion, true);
-    }
-    return text.toString();
+    assertEquals(Questions.SUBJECT_FIELDS.size(), rows.size());
+    rows.get("| observe | " + link(UnfencedNodeState.class) + " | node | ")
+        .add(link(NodeJoining.class));
+    rows.forEach((row, links) -> text.append(row).append(String.join(", ", links)).append(" |\n"));
+    return text + "\n" + types;
+  }
+
+  private static List<Class<? extends Record>> find(String expression, String rule) {
+    return Pattern.compile(expression)
+        .matcher(rule)
+        .results()
+        .flatMap(name -> Vocabulary.ofBuiltInRules(name.group(1)).stream())
+        .toList();
+  }
+
+  private static String link(Class<?> type) {
+    return "[%s](#%s)"
+        .formatted(type.getSimpleName(), type.getSimpleName().toLowerCase(Locale.ROOT));
   }
 
   private static void append(StringBuilder text, Class<? extends Record> type, boolean conclusion)
@@ -138,6 +158,11 @@ class VocabularyReferenceTest {
     for (Matcher shorter = constructors(name).matcher(source); shorter.find(); ) {
       text.append("`new ").append(name).append('(').append(names(shorter.group(1))).append(")`: ");
       text.append(Comment.before(shorter.group(), source).text()).append("\n\n");
+    }
+    Pattern factories = Pattern.compile("public static " + name + " (\\w+)\\(([^)]*)\\)");
+    for (Matcher factory = factories.matcher(source); factory.find(); ) {
+      text.append("`%s.%s(%s)`: ".formatted(name, factory.group(1), names(factory.group(2))));
+      text.append(Comment.before(factory.group(), source).text()).append("\n\n");
     }
     Pattern options = Pattern.compile("public " + name + " (with\\w+)\\(([^)]*)\\)");
     for (Matcher option = options.matcher(source); option.find(); ) {

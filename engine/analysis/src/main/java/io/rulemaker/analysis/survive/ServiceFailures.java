@@ -70,7 +70,11 @@ final class ServiceFailures {
 
   private boolean ignoresFailure(Primitive primitive, String intervalMs) {
     return OperationSettings.failureResponse(
-                cluster, primitive, "monitor", Long.parseLong(intervalMs))
+                cluster,
+                primitive,
+                primitive.seen.activeOn.get(0),
+                "monitor",
+                Long.parseLong(intervalMs))
             .onFail()
         == OnFail.IGNORE;
   }

@@ -76,9 +76,9 @@ public final class OperationSettings {
     return parameters;
   }
 
-  /** Returns the response to a failure of an operation (CF-55 to CF-57). */
+  /** Returns the response to a failure of an operation on a node (CF-55 to CF-57). */
   public static FailureResponse failureResponse(
-      Cluster cluster, Primitive resource, String task, long intervalMs) {
+      Cluster cluster, Primitive resource, Node node, String task, long intervalMs) {
     OperationDefinition definition = find(resource, task, intervalMs, false);
     Map<String, String> meta = meta(cluster, resource, definition, task, intervalMs);
     String onFail =
@@ -86,9 +86,9 @@ public final class OperationSettings {
             .or(() -> inheritedPolicyOnFail(cluster, resource, task, definition))
             .orElse(meta.getOrDefault("on-fail", ""))
             .toLowerCase(Locale.ROOT);
-    FailureReaction reaction = reaction(cluster, resource, task, intervalMs, onFail);
+    FailureReaction reaction = reaction(cluster, resource, node, task, intervalMs, onFail);
     if (reaction == null) {
-      reaction = reaction(cluster, resource, task, intervalMs, "");
+      reaction = reaction(cluster, resource, node, task, intervalMs, "");
     }
     OnFail response = parseOnFail(reaction.reaction());
     return new FailureResponse(response, roleAfterFailure(resource, task, response));
@@ -110,7 +110,7 @@ public final class OperationSettings {
   }
 
   private static FailureReaction reaction(
-      Cluster cluster, Primitive resource, String task, long intervalMs, String onFail) {
+      Cluster cluster, Primitive resource, Node node, String task, long intervalMs, String onFail) {
     boolean startOrProbe =
         Task.of(task) == Task.START || (Task.of(task) == Task.MONITOR && intervalMs == 0);
     OnFailSetting failed =
@@ -121,7 +121,7 @@ public final class OperationSettings {
             resource.config.remoteConnection() && resource.launcher() == null && !startOrProbe,
             resource.isManaged(),
             cluster.options().fencingEnabled);
-    PolicySet policies = Subjects.about(cluster, resource, null);
+    PolicySet policies = Subjects.about(cluster, resource, node);
     return onFail.isEmpty()
         ? policies.answer(Phase.OBSERVE, failed, FailureReaction.class)
         : policies.askOne(Phase.OBSERVE, failed, FailureReaction.class);

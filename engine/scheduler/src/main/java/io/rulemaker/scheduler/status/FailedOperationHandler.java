@@ -30,7 +30,7 @@ final class FailedOperationHandler {
     OperationEntry entry = outcome.entry();
     FailureResponse response =
         OperationSettings.failureResponse(
-            cluster, history.resource, entry.operation(), entry.intervalMs());
+            cluster, history.resource, history.node, entry.operation(), entry.intervalMs());
     OnFail onFail = response.onFail();
     if (outcome.status() == ExecutionStatus.NOT_INSTALLED) {
       banFromNode(history);

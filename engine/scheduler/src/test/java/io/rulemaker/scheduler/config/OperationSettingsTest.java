@@ -56,7 +56,7 @@ class OperationSettingsTest {
 
   private static FailureResponse failure(Cluster cluster, String task, long intervalMs) {
     return OperationSettings.failureResponse(
-        cluster, Configured.primitive(cluster, "a"), task, intervalMs);
+        cluster, Configured.primitive(cluster, "a"), null, task, intervalMs);
   }
 
   @Test
