@@ -21,6 +21,23 @@ import java.util.stream.Stream;
 public record PolicySource(String file, String text) {
   private static final int DIGEST_BYTES = 8;
 
+  /** Returns the file name without its directory, which identifies the policy in a cluster. */
+  public String name() {
+    return file.substring(file.lastIndexOf('/') + 1);
+  }
+
+  /** Returns whether any of the files has the name of the given one, in whatever directory. */
+  public static boolean replaces(List<PolicySource> files, String file) {
+    return files.stream().anyMatch(each -> ("/" + file).endsWith("/" + each.name()));
+  }
+
+  /** Returns the loaded policies that no file replaces by name, followed by the files. */
+  public static List<PolicySource> replace(List<PolicySource> loaded, List<PolicySource> files) {
+    return Stream.concat(
+            loaded.stream().filter(each -> !replaces(files, each.file)), files.stream())
+        .toList();
+  }
+
   /** Returns a short digest of the text, in hexadecimal. */
   public String digest() {
     try {

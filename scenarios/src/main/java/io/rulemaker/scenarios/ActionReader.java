@@ -48,6 +48,7 @@ import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
 import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
 import io.rulemaker.scenarios.StepAction.StepClocks;
+import io.rulemaker.scenarios.StepAction.UsePolicies;
 import io.rulemaker.scenarios.StepAction.Wait;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +57,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Deserializes a scenario step. Each keyword determines the type of its value, and actions keep
@@ -212,6 +214,12 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("ticket-activate", tickets(t -> new ChangeTickets(t, null, false)));
     words.put("property", as(Properties.class, ActionReader::properties));
     words.put("configure", text(Configure::new));
+    words.put(
+        "policies",
+        as(
+            String[].class,
+            files ->
+                new UsePolicies(Stream.of(files).map(file -> required("file", file)).toList())));
     words.put("during", ActionReader::during);
     words.put("wait", as(Duration.class, duration -> new Wait(duration.toMillis())));
     return words;

@@ -11,6 +11,7 @@ import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.During;
+import io.rulemaker.scenarios.StepAction.UsePolicies;
 import io.rulemaker.scenarios.WrittenInvariants.Position;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Files;
@@ -44,19 +45,23 @@ public final class ScenarioReader {
       List<WrittenStep> steps) {
     /** Returns the names of the files and directories that the scenario refers to. */
     Stream<String> references() {
-      Stream<String> configurations =
+      Stream<String> inputs =
           Stream.concat(
-              Stream.ofNullable(cluster),
-              steps.stream().flatMap(step -> configurations(step.actions())));
-      return Stream.concat(policies.stream(), configurations.filter(each -> !isDocument(each)));
+              Stream.ofNullable(cluster), steps.stream().flatMap(step -> inputs(step.actions())));
+      return Stream.concat(policies.stream(), inputs.filter(each -> !isDocument(each)));
     }
 
-    private static Stream<String> configurations(List<StepAction> actions) {
+    private static Stream<String> inputs(List<StepAction> actions) {
       return actions.stream()
           .flatMap(
               each -> each instanceof During during ? during.events().stream() : Stream.of(each))
-          .filter(Configure.class::isInstance)
-          .map(each -> ((Configure) each).document());
+          .flatMap(
+              each ->
+                  each instanceof UsePolicies use
+                      ? use.files().stream()
+                      : each instanceof Configure change
+                          ? Stream.of(change.document())
+                          : Stream.empty());
     }
   }
 

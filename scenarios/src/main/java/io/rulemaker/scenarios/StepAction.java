@@ -159,6 +159,9 @@ public sealed interface StepAction {
   /** Replaces the configuration. */
   record Configure(String document) implements StepAction {}
 
+  /** Replaces the policy files of the scenario. */
+  record UsePolicies(List<String> files) implements StepAction {}
+
   /** Breaks or repairs the fence devices of nodes. */
   record BreakFencing(List<String> nodes, boolean broken) implements StepAction {}
 

@@ -20,6 +20,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,9 @@ final class ClusterInput {
   @Option(
       names = "--policy",
       paramLabel = "FILE|DIRECTORY",
-      description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
+      description =
+          "Add a custom policy file (.drl) or a directory of them, replacing any policy with the"
+              + " same file name. May be repeated.")
   private List<Path> policyFiles = new ArrayList<>();
 
   @Mixin private final LiveSession session;
@@ -86,11 +89,14 @@ final class ClusterInput {
   Element readOriginal(Status defaultStatus) throws CibException {
     if (selectors() > 1) {
       throw INVALID_ARGUMENT.exception("Specify only one of -f, --xml-file and --live.");
-    } else if (isLive()) {
-      return readLive();
     }
-    Element cib = ClusterFile.read(source(), defaultStatus);
-    activePolicies = ConfiguredPolicies.enabled(cib);
+    Element cib = isLive() ? readLive() : ClusterFile.read(source(), defaultStatus);
+    if (!isLive()) {
+      activePolicies = ConfiguredPolicies.enabled(cib);
+    }
+    if (!PolicyRecord.of(cib).disabled().isEmpty()) {
+      PolicyRecord.of(cib).withoutReplaced(EffectivePolicies.read(policyFiles)).writeTo(cib);
+    }
     return cib;
   }
 

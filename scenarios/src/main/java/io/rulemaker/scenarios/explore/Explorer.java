@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.explore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Check;

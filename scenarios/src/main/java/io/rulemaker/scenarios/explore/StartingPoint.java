@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios.explore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.CibWriter;
@@ -10,6 +11,7 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario;
@@ -116,6 +118,13 @@ public final class StartingPoint {
       Path other = file.toAbsolutePath().resolveSibling(configuration);
       step.put("configure", text(ScenarioInput.cib(other.toString(), null)));
     }
+    if (step.has("policies")) {
+      JsonNode names = step.get("policies");
+      ArrayNode paths = step.putArray("policies");
+      (names.isArray() ? names : List.of(names))
+          .forEach(
+              name -> paths.add(file.toAbsolutePath().resolveSibling(name.asText()).toString()));
+    }
     if (!step.isEmpty()) {
       steps.add(step);
     }
@@ -169,7 +178,7 @@ public final class StartingPoint {
     document.setAll(settings);
     for (PolicySource policy : policies) {
       ObjectNode inline = document.withObjectProperty("inline-policies");
-      String name = Path.of(policy.file()).getFileName().toString();
+      String name = policy.name();
       inline.put(inline.has(name) ? policy.file() : name, policy.text());
     }
     return new YamlTree(document).text();

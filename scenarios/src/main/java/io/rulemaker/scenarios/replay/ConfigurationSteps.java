@@ -5,6 +5,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.membership.Command;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -17,10 +18,14 @@ import io.rulemaker.scenarios.StepAction.SetMeta;
 import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
 import io.rulemaker.scenarios.StepAction.SetProperties;
+import io.rulemaker.scenarios.StepAction.UsePolicies;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,9 +38,30 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
       replace(a.document());
       return;
     }
+    if (action instanceof UsePolicies a) {
+      usePolicies(a.files());
+      return;
+    }
     ConfigurationEdit edit = new ConfigurationEdit(cluster.cib());
     String description = apply(edit, action);
     change(edit.result(), description);
+  }
+
+  private void usePolicies(List<String> names) throws ScenarioException {
+    List<PolicySource> fromCommandLine = new ArrayList<>(cluster.virtual().policies().sources());
+    fromCommandLine.removeAll(ScenarioInput.sources(scenario));
+    List<PolicySource> files =
+        PolicySource.replace(ScenarioInput.sources(scenario, names), fromCommandLine);
+    ScenarioInput.compile(files);
+    SimulatedPolicies installed = cluster.virtual().simulatedPolicies();
+    installed.files().forEach(old -> installed.remove(old.file()));
+    files.forEach(installed::install);
+    Element configuration = cluster.cib().child("configuration").copy();
+    if (ConfiguredPolicies.removeReplaced(configuration, files)) {
+      change(configuration, "loaded policies replaced by files");
+    }
+    happened.accept("the policy files are now " + names);
+    cluster.virtual().notifyPoliciesChanged();
   }
 
   /** Replaces the configuration with an inline one, or with the content of the named file. */
@@ -122,6 +148,7 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
 
   private void change(Element configuration, String what) {
     happened.accept(what);
+    ConfiguredPolicies.removeReplaced(configuration, cluster.virtual().simulatedPolicies().files());
     cluster.ask(new Command.ChangeConfiguration(null, configuration, what, "replay"));
   }
 }

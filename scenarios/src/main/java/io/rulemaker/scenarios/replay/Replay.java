@@ -25,6 +25,7 @@ import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class Replay {
     this.scenario = scenario;
     this.listener = listener;
     this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
+    ConfiguredPolicies.removeReplaced(cib.child("configuration"), policies.sources());
     this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
@@ -128,6 +130,7 @@ public final class Replay {
             watcher.disabledPolicies(),
             watcher.policyProblems(),
             timeMs());
+    listener.fired(cluster.firedRules());
     listener.over(result);
     return result;
   }

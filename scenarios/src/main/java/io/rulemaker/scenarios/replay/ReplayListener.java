@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.replay;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -72,6 +73,9 @@ public interface ReplayListener {
 
   /** Called when an expectation has been checked, or an invariant is violated. */
   default void checked(Check check) {}
+
+  /** Called at the end with the custom rules that drew a conclusion in any decision. */
+  default void fired(Set<Derivation> rules) {}
 
   /** Called when the scenario has finished. */
   default void over(ReplayResult result) {}

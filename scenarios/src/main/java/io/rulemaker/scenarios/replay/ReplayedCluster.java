@@ -13,6 +13,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -29,6 +30,7 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ final class ReplayedCluster {
   /** The unmanaged instances on each node, as of the last decision that saw it shutting down. */
   private final Map<String, Set<String>> unmanagedAtShutdown = new HashMap<>();
 
+  private final Set<Derivation> firedRules = new HashSet<>();
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
@@ -119,6 +122,10 @@ final class ReplayedCluster {
     return cluster;
   }
 
+  Set<Derivation> firedRules() {
+    return firedRules;
+  }
+
   /** Sets a task that runs between the events of the simulation. */
   void afterEachEvent(Runnable task) {
     afterEachEvent = task;
@@ -132,7 +139,12 @@ final class ReplayedCluster {
   }
 
   private Controller.Decider decider(PolicySet policies) {
-    SchedulerSession session = new SchedulerSession(new Scheduler(policies));
+    SchedulerSession session =
+        new SchedulerSession(
+            new Scheduler(
+                policies.changes().isEmpty()
+                    ? policies
+                    : policies.withListener((fact, rule) -> firedRules.add(rule))));
     OscillationDetector detector = new OscillationDetector(policies);
     return snapshot -> decide(session, detector, snapshot);
   }
@@ -142,6 +154,7 @@ final class ReplayedCluster {
     PlacementReasons recording = new PlacementReasons();
     Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
     detector.check(snapshot, decision);
+    firedRules.addAll(decision.cluster().userConclusions.rules());
     reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
     for (Node node : decision.cluster().nodes) {
       if (node.online() && node.shuttingDown()) {

@@ -13,7 +13,6 @@ import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Loads the configuration and the policies that a scenario refers to. */
@@ -44,8 +43,12 @@ public final class ScenarioInput {
 
   /** Returns the built-in policies together with those of a scenario. */
   public static PolicySet policies(Scenario scenario) throws ScenarioException {
+    return compile(sources(scenario));
+  }
+
+  static PolicySet compile(List<PolicySource> sources) throws ScenarioException {
     try {
-      return PolicySet.of(sources(scenario));
+      return PolicySet.of(sources);
     } catch (PolicyException e) {
       throw new ScenarioException(String.join("\n", e.problems()), e);
     }
@@ -53,11 +56,19 @@ public final class ScenarioInput {
 
   /** Reads the custom policies of a scenario without compiling them. */
   public static List<PolicySource> sources(Scenario scenario) throws ScenarioException {
+    return sources(scenario, scenario.policies());
+  }
+
+  /** Like {@link #sources(Scenario)}, with other files, which are relative to the scenario. */
+  static List<PolicySource> sources(Scenario scenario, List<String> files)
+      throws ScenarioException {
     try {
-      List<Path> paths = scenario.policies().stream().map(Path::of).toList();
-      List<PolicySource> sources = new ArrayList<>(PolicySource.read(paths));
-      sources.addAll(scenario.inlinePolicies());
-      return sources;
+      List<Path> paths =
+          files.stream()
+              .map(Path.of(scenario.file()).toAbsolutePath()::resolveSibling)
+              .map(Path::normalize)
+              .toList();
+      return PolicySource.replace(scenario.inlinePolicies(), PolicySource.read(paths));
     } catch (PolicyException e) {
       throw new ScenarioException(String.join("\n", e.problems()), e);
     }

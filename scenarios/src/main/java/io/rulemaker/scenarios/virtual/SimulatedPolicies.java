@@ -127,7 +127,7 @@ public final class SimulatedPolicies {
     return failedDecisionCount;
   }
 
-  List<PolicySource> files() {
+  public List<PolicySource> files() {
     return List.copyOf(files.values());
   }
 

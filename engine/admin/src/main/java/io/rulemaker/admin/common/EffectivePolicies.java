@@ -47,16 +47,24 @@ public final class EffectivePolicies {
    * Combines the built-in policies with custom policies.
    *
    * @param active the active policies of the running cluster; empty for a recorded cluster
-   * @param files additional policy files or directories to include
+   * @param files policy files or directories, which replace the active policies of the same names
    */
   public static PolicySet of(List<PolicySource> active, List<Path> files) {
     if (active.isEmpty() && files.isEmpty()) {
       return PolicySet.builtIn();
     }
     try {
-      List<PolicySource> sources = new ArrayList<>(active);
-      sources.addAll(PolicySource.read(files));
-      return PolicySet.builtIn().with(UserPolicies.compile(sources));
+      return PolicySet.builtIn()
+          .with(UserPolicies.compile(PolicySource.replace(active, read(files))));
+    } catch (PolicyException e) {
+      throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
+    }
+  }
+
+  /** Reads policy files and directories. */
+  public static List<PolicySource> read(List<Path> files) {
+    try {
+      return PolicySource.read(files);
     } catch (PolicyException e) {
       throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
     }

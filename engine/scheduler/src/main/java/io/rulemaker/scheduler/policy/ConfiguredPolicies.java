@@ -168,6 +168,16 @@ public final class ConfiguredPolicies {
     configuration.getOrCreateChild(SECTION).removeChildren(each -> name.equals(name(each)));
   }
 
+  /** Removes the policies that files replace by name. Returns whether there were any. */
+  public static boolean removeReplaced(Element configuration, List<PolicySource> files) {
+    List<PolicySource> replaced =
+        in(configuration).stream()
+            .filter(each -> PolicySource.replaces(files, each.file()))
+            .toList();
+    replaced.forEach(each -> remove(configuration, each.file()));
+    return !replaced.isEmpty();
+  }
+
   private static String name(Element policy) {
     return policy.get("id", "");
   }

@@ -146,6 +146,11 @@ public record PolicyRecord(
     return new PolicyRecord(kept, report.withBans(bans), undecided, unusableBy);
   }
 
+  /** Returns a copy without the failures and bans of the policies that files replace by name. */
+  public PolicyRecord withoutReplaced(List<PolicySource> files) {
+    return retain(file -> !PolicySource.replaces(files, file));
+  }
+
   /** Returns the part of the record that affects decisions: the disabled files and their bans. */
   public PolicyRecord schedulerInput() {
     Map<String, String> bans = retain(file -> disabled(file).isPresent()).report.bans();

@@ -1,11 +1,9 @@
-package io.rulemaker.scenarios.explore;
+package io.rulemaker.common.yaml;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.common.yaml.YamlException;
-import io.rulemaker.common.yaml.YamlFile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

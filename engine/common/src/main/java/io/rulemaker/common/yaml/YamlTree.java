@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.explore;
+package io.rulemaker.common.yaml;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * style; Jackson's generator supports only block style.
  */
 @JsonDeserialize(using = YamlTree.Reader.class)
-record YamlTree(JsonNode root) {
+public record YamlTree(JsonNode root) {
   private static final Pattern PLAIN =
       Pattern.compile("(?!(?i:null)$)-?\\w([\\w./=() -]*[\\w./)])?");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
@@ -58,7 +58,7 @@ record YamlTree(JsonNode root) {
   }
 
   /** Formats a mapping with one line per key. Mappings and lists in it get one line per entry. */
-  String text() {
+  public String text() {
     StringBuilder out = new StringBuilder();
     for (Map.Entry<String, JsonNode> entry : root.properties()) {
       JsonNode value = entry.getValue();
@@ -75,7 +75,7 @@ record YamlTree(JsonNode root) {
   }
 
   /** Formats the entries of a mapping, each on its own line. */
-  static String block(JsonNode mapping, String indent) {
+  public static String block(JsonNode mapping, String indent) {
     StringBuilder out = new StringBuilder();
     mapping.properties().forEach(entry -> out.append(line(entry, indent)));
     return out.toString();
