@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
@@ -11,6 +12,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -63,6 +65,11 @@ public final class PolicyChanges {
     disabled.removeAll(PolicyRecord.of(cib).enabled(policies));
     check(context, cib, policies);
     if (disabled.size() < policies.size()) {
+      // A dry run warns about every change, and a forced one must not wait for a simulation.
+      if (!context.options().dryRun() && !context.options().force()) {
+        Reply.State state = context.connection().forPrediction(context.state());
+        context.analyze(new SurvivalWarnings.OfPolicies(state, policies)).forEach(context::warn);
+      }
       context.edit(
           (edit, state) -> {
             policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));

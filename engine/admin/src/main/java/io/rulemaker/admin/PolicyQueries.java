@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATIO
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.PolicyComparison;
+import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -99,6 +100,13 @@ public final class PolicyQueries {
     } catch (PolicyFailure e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
+  }
+
+  /** Returns a warning for each failure that the cluster would not survive with the candidates. */
+  public List<String> survivalWarnings(List<PolicySource> candidates) {
+    caller.requireOperator();
+    return analyzer.run(
+        new SurvivalWarnings.OfPolicies(connection.forPrediction(connection.state()), candidates));
   }
 
   private record Comparison(Reply.State state, List<PolicySource> candidates, Path savedInputs)

@@ -6,7 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
-import io.rulemaker.rules.PolicyException;
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
@@ -52,7 +52,9 @@ public final class ClusterPolicies extends ClusterChangeCommand {
                       + " /var/lib/rulemaker/pengine on the leader.")
           Path inputs,
       @Mixin PolicyFiles files) {
-    PolicyComparison comparison = session.admin().policies().compare(files.read(), inputs);
+    List<PolicySource> candidates = files.read();
+    PolicyComparison comparison = session.admin().policies().compare(candidates, inputs);
+    session.admin().policies().survivalWarnings(candidates).forEach(session.output.console::error);
     session.output.show(comparison, comparison.lines());
   }
 
@@ -131,19 +133,16 @@ public final class ClusterPolicies extends ClusterChangeCommand {
      */
     List<PolicySource> read() {
       Map<String, PolicySource> policies = new LinkedHashMap<>();
-      try {
-        for (PolicySource source : PolicySource.read(paths)) {
-          String name = Path.of(source.file()).getFileName().toString();
-          if (policies.put(name, new PolicySource(name, source.text())) != null) {
-            throw INVALID_CONFIGURATION.exception(
-                "Duplicate policy name '%s': policies are identified by file name. Rename"
-                    + " one file.",
-                name);
-          }
+      for (PolicySource source : EffectivePolicies.read(paths)) {
+        String name = source.name();
+        if (policies.put(name, new PolicySource(name, source.text())) != null) {
+          throw INVALID_CONFIGURATION.exception(
+              "Duplicate policy name '%s': policies are identified by file name. Rename"
+                  + " one file.",
+              name);
         }
-      } catch (PolicyException e) {
-        throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
       }
+
       if (policies.isEmpty()) {
         throw NOT_FOUND.exception("No policy files (.drl) found in %s.", paths);
       }

@@ -266,4 +266,19 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertTrue(output.matches("(?s)now:\\n.*- Start +new .*n1.*1 of 2 decisions differ\n"), output);
     assertEquals("No custom policies.\n", ok("policy", "list"));
   }
+
+  @Test
+  void tryAndLoadWarnIfFailureIsNoLongerSurvived() throws IOException {
+    ok("property", "set", "no-quorum-policy=ignore");
+    ok("policy", "try", file.toString());
+    assertEquals("", errors);
+    Files.writeString(file, NEVER_ON_N1.replace("\"new\"", "\"web\"").replace("\"n1\"", "\"\""));
+    ok("policy", "try", file.toString());
+    assertTrue(errors.contains("apache, vip would not run"), errors);
+    Files.writeString(file, NEVER_ON_N1.replace("\"new\"", "\"web\"").replace("n1", "n2"));
+    for (String command : List.of("try", "load")) {
+      ok("policy", command, file.toString());
+      assertTrue(errors.contains("apache, vip would stop if node n1 loses power"), errors);
+    }
+  }
 }

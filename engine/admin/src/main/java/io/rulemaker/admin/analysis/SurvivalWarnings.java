@@ -9,6 +9,8 @@ import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +46,17 @@ public final class SurvivalWarnings {
     }
   }
 
+  /** Computes the warnings for loading policies. */
+  public record OfPolicies(Reply.State state, List<PolicySource> policies)
+      implements Analysis<List<String>> {
+    @Override
+    public List<String> run() {
+      Element changed = Cibs.upgraded(state.cib().copy());
+      policies.forEach(policy -> ConfiguredPolicies.put(changed.child("configuration"), policy));
+      return between(state, changed);
+    }
+  }
+
   private static List<String> regressions(Reply.State state, Element changed) {
     long now = Cibs.nowSeconds();
     FailureReport after = report(state, changed, now, EffectivePolicies.after(state, changed));
@@ -56,6 +69,13 @@ public final class SurvivalWarnings {
     List<FailureForecast> worse = found.forecasts();
     List<String> lines =
         new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
+    List<String> stopped = new ArrayList<>(after.down());
+    stopped.removeAll(before.idle());
+    stopped.removeAll(before.down());
+    if (!stopped.isEmpty()
+        && !ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
+      lines.add(0, "after this change, " + String.join(", ", stopped) + " would not run");
+    }
     if (worse.size() > MAX_LINES) {
       int omitted = worse.size() - MAX_LINES;
       lines.add(omitted + " more failures would have a worse impact" + SEE_FULL_REPORT);
