@@ -83,4 +83,24 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The templates of 'policy init'. -->
+      <resource>
+        <directory>../../docs/library</directory>
+        <targetPath>io/rulemaker/cli/project</targetPath>
+      </resource>
+      <resource>
+        <directory>../../scenarios</directory>
+        <targetPath>io/rulemaker/cli/project</targetPath>
+        <includes>
+          <include>*.schema.json</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -330,6 +330,13 @@ public final class UserPolicies {
     return rules.keySet().stream().filter(this::has).collect(Collectors.toSet());
   }
 
+  /** Returns the enabled rules that insert facts, unlike those that are only extended. */
+  public List<Derivation> concludingRules() {
+    return rules.keySet().stream()
+        .filter(rule -> !rules.get(rule).conclusions().isEmpty())
+        .toList();
+  }
+
   /** Returns the line where a rule begins; 1 if it is not in these policies. */
   public int line(Derivation rule) {
     return rules.containsKey(rule) ? rules.get(rule).line() : 1;

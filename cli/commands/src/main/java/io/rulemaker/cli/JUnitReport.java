@@ -1,55 +1,69 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.OutputFile;
 import io.rulemaker.scenarios.replay.ReplayPrinter;
 import io.rulemaker.scenarios.replay.ReplayResult;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The results of replays as JUnit XML, with one test case for each scenario or recording. */
+/** The results of scenarios, recordings and policy tests as JUnit XML. */
 final class JUnitReport {
   private JUnitReport() {}
 
   static Element ofScenario(ReplayResult result) {
-    Element test = testCase(result.file(), result.title());
+    Element test = of(result.file(), result.title(), failures(result));
     for (String warning : result.warnings()) {
       Element property = test.getOrCreateChild("properties").add(new Element("property"));
       property.set("name", "warning").set("value", warning);
     }
-    if (!result.passed()) {
-      List<String> verdict = ReplayPrinter.verdict(result);
-      addProblem(test, "failure", String.join("\n", verdict.subList(1, verdict.size())));
-    }
     return test;
   }
 
+  static List<String> failures(ReplayResult result) {
+    return result.passed() ? List.of() : ReplayPrinter.verdict(result).stream().skip(1).toList();
+  }
+
   static Element ofRecording(Path file, boolean passed) {
-    Element test = testCase(file.toString(), file.toString());
-    if (!passed) {
-      addProblem(test, "failure", "the replayed decisions differ from the recorded ones");
-    }
-    return test;
+    return of(
+        file.toString(),
+        file.toString(),
+        passed ? List.of() : List.of("the replayed decisions differ from the recorded ones"));
   }
 
   /** Returns the test case of a file that could not be replayed. */
   static Element ofError(Path file, String message) {
-    Element test = testCase(file.toString(), file.toString());
+    Element test = of(file.toString(), file.toString(), List.of());
     addProblem(test, "error", message);
     return test;
   }
 
-  static String xml(List<Element> testCases) {
-    Element suite = new Element("testsuite").set("name", "rulemaker replay");
+  /** Writes the report, unless the file is null. */
+  static void write(Path file, String name, List<Element> testCases) {
+    if (file == null) {
+      return;
+    }
+    Element suite = new Element("testsuite").set("name", name);
     testCases.forEach(test -> suite.add(test.copy()));
     suite.set("tests", String.valueOf(testCases.size()));
     suite.set("failures", String.valueOf(suite.descendants("failure").size()));
     suite.set("errors", String.valueOf(suite.descendants("error").size()));
-    return CibWriter.write(suite);
+    try {
+      OutputFile.write(file, CibWriter.write(suite));
+    } catch (IOException e) {
+      throw AdminException.cannotWrite(file, e);
+    }
   }
 
-  private static Element testCase(String file, String title) {
-    return new Element("testcase").set("classname", file).set("name", title);
+  static Element of(String file, String title, List<String> failures) {
+    Element test = new Element("testcase").set("classname", file).set("name", title);
+    if (!failures.isEmpty()) {
+      addProblem(test, "failure", String.join("\n", failures));
+    }
+    return test;
   }
 
   private static void addProblem(Element test, String kind, String message) {

@@ -3,7 +3,6 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
@@ -11,24 +10,22 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.NewFiles;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.ClusterFile;
-import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.BuiltInTexts;
-import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ScenarioException;
-import io.rulemaker.scenarios.policy.PolicyTestFile;
 import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +33,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +41,7 @@ import picocli.CommandLine.Parameters;
 /** Checks and tests custom policies. */
 @Command(
     name = "policy",
+    subcommands = PolicyTestCommand.class,
     description = "Check, test and load custom policies (.drl), or show built-in rules.")
 final class PolicyCommand {
 
@@ -194,72 +191,58 @@ final class PolicyCommand {
   }
 
   @Command(
-      name = "test",
+      name = "init",
       description =
-          "Run the policy tests in a directory. Runs every *.yaml file against all policies (.drl)"
-              + " in the directory and lists the rules that no test covers.",
+          "Create a policy project. It has a policy, passing unit tests, a scenario, and schemas"
+              + " for editors.",
       exitCodeList = {
-        "0:all tests passed",
-        "1:a test failed",
-        "65:a test file is invalid",
-        "78:a policy is invalid",
-        "105:the directory has no tests"
+        "0:success",
+        "74:a file cannot be written",
+        "105:the library has no such policy",
+        "108:a file already exists"
       })
-  int test(
+  void init(
       @Mixin Output output,
       @Parameters(
               paramLabel = "DIRECTORY",
-              description = "Directory with the policies (.drl) and their tests (.yaml).")
+              defaultValue = ".",
+              description = "Directory of the project (default: the current directory).")
           Path directory,
-      @Mixin WatchOption watch) {
+      @Option(
+              names = "--from",
+              paramLabel = "NAME",
+              defaultValue = "cordon",
+              description = "Start from this policy of the library (default: ${DEFAULT-VALUE}).")
+          String name)
+      throws IOException {
     output.rejectXml();
-    return watch.run(inputs -> runTests(directory, inputs, output));
-  }
-
-  private static int runTests(Path directory, WatchedInputs inputs, Output output)
-      throws YamlException {
-    inputs.add(directory);
-    PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
-    int passed = 0;
-    List<FailedTest> failed = new ArrayList<>();
-    Set<Derivation> uncovered = policies.user().orElseThrow().rules();
-    for (Path file : testFiles(directory)) {
-      for (PolicyTestFile.Outcome outcome : PolicyTestFile.read(file).run(policies)) {
-        uncovered.removeAll(outcome.concluding());
-        if (outcome.failures().isEmpty()) {
-          passed++;
-        } else {
-          failed.add(
-              new FailedTest(file.getFileName().toString(), outcome.name(), outcome.failures()));
-          output.progress("FAILED " + file.getFileName() + ": " + outcome.name());
-          outcome.failures().forEach(line -> output.progress("  " + line));
-        }
-      }
+    if (PolicyCommand.class.getResource("project/" + name + "/policy.drl") == null
+        || name.contains("/")) {
+      throw NOT_FOUND.exception(
+          "The library has no policy '%s'. See the list in docs/reference/policies.md.", name);
     }
-    uncovered.stream()
-        .map(rule -> rule + " is not covered by any test; add a test in which it fires")
-        .sorted()
-        .forEach(output.console::error);
-    output.progress(passed + " passed, " + failed.size() + " failed");
-    output.show(Map.of("passed", passed, "failed", failed));
-    return failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    String header = "# yaml-language-server: $schema=schemas/%s.schema.json\n";
+    NewFiles.write(
+        output,
+        directory,
+        Map.of(
+            name + ".drl",
+            template(name + "/policy.drl"),
+            "tests.yaml",
+            header.formatted("policy-test") + template(name + "/tests.yaml"),
+            "scenario.yaml",
+            header.formatted("scenario")
+                + template(name + "/replay/scenario.yaml").replace("../policy.drl", "."),
+            "schemas/policy-test.schema.json",
+            template("policy-test.schema.json"),
+            "schemas/scenario.schema.json",
+            template("scenario.schema.json")));
+    output.progress("Run the tests with: " + Program.NAME + " policy test " + directory);
   }
 
-  private record FailedTest(String file, String name, List<String> failures) {}
-
-  private static List<Path> testFiles(Path directory) {
-    try (Stream<Path> files = Files.list(directory)) {
-      List<Path> tests =
-          files
-              .filter(file -> file.getFileName().toString().matches("[^.].*\\.ya?ml"))
-              .sorted()
-              .toList();
-      if (tests.isEmpty()) {
-        throw NOT_FOUND.exception("No tests found in '%s': add a .yaml file.", directory);
-      }
-      return tests;
-    } catch (IOException e) {
-      throw AdminException.cannotRead(directory, e);
+  private static String template(String name) throws IOException {
+    try (InputStream in = PolicyCommand.class.getResourceAsStream("project/" + name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

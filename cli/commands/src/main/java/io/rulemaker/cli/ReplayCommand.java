@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Output;
@@ -14,6 +15,7 @@ import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.node.https.TimelinePage;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -22,6 +24,8 @@ import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.replay.ReplayPrinter;
 import io.rulemaker.scenarios.replay.ReplayResult;
+import io.rulemaker.scenarios.replay.ScenarioInput;
+import io.rulemaker.scenarios.replay.StepSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,8 +89,8 @@ final class ReplayCommand implements Callable<Integer> {
       names = {"--policies", "--policy"},
       paramLabel = "FILE|DIRECTORY",
       description =
-          "Replay recordings with these custom policies (.drl) in addition to the built-in ones."
-              + " May be repeated. Scenarios specify their own policies.")
+          "Add a custom policy file (.drl) or a directory of them, replacing any policy with the"
+              + " same file name. May be repeated.")
   private List<Path> policies = new ArrayList<>();
 
   @Mixin private WatchOption watch;
@@ -110,13 +113,7 @@ final class ReplayCommand implements Callable<Integer> {
       throw INVALID_ARGUMENT.exception(
           "--html requires exactly one scenario or recording, but %s were given.", files.size());
     }
-    for (Path file : files) {
-      if (!policies.isEmpty() && !RecordingReader.isRecording(file)) {
-        throw INVALID_ARGUMENT.exception(
-            "--policies applies only to recordings; add 'policies:' to scenario '%s' instead.",
-            file);
-      }
-    }
+
     return files;
   }
 
@@ -136,9 +133,7 @@ final class ReplayCommand implements Callable<Integer> {
       long passed = all.stream().filter(result -> result.exitCode() == ExitCodes.OK).count();
       output.progress((quiet ? "\n" : "") + passed + " of " + files.size() + " scenarios passed");
     }
-    if (junit != null) {
-      writeReport(all);
-    }
+    JUnitReport.write(junit, "rulemaker replay", all.stream().map(Replayed::testCase).toList());
     output.show(all.stream().map(Replayed::json).toList());
     return all.stream().mapToInt(Replayed::exitCode).max().orElseThrow();
   }
@@ -147,6 +142,7 @@ final class ReplayCommand implements Callable<Integer> {
   private Replayed replay(Path file, boolean oneOfSeveral) {
     WatchedInputs inputs = new WatchedInputs();
     inputs.add(file);
+    policies.forEach(inputs::add);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     Element testCase;
     int exitCode;
@@ -172,7 +168,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   private Element replayRecording(Path file, WatchedInputs inputs, ObjectNode json)
       throws ScenarioException {
-    policies.forEach(inputs::add);
+
     Preloader.await();
     try {
       boolean same = new RecordingPrinter(output, quiet || html != null, json).run(file, policies);
@@ -189,17 +185,19 @@ final class ReplayCommand implements Callable<Integer> {
       throws ScenarioException {
     Scenario scenario = ScenarioReader.read(file, inputs::add);
     Preloader.await();
+    PolicySet active = EffectivePolicies.of(ScenarioInput.sources(scenario), policies);
+    StepSource steps = StepSource.of(scenario.steps());
     ReplayResult result;
     if (html != null) {
       ReplayTimeline timeline = new ReplayTimeline(json);
-      result = Replay.run(scenario, timeline);
+      result = Replay.run(scenario, active, steps, timeline);
       writePage(result.title(), timeline.timeline(), json, json);
     } else if (output.isText()) {
       ReplayListener printer =
           quiet ? new ReplayListener() {} : new ReplayPrinter(output::progress);
-      result = Replay.run(scenario, printer);
+      result = Replay.run(scenario, active, steps, printer);
     } else {
-      result = Replay.run(scenario, new ReplayJson(json));
+      result = Replay.run(scenario, active, steps, new ReplayJson(json));
     }
     if (quiet || html != null) {
       ReplayPrinter.verdict(result).forEach(output::progress);
@@ -217,31 +215,17 @@ final class ReplayCommand implements Callable<Integer> {
     output.progress("Wrote " + html);
   }
 
-  private void writeReport(List<Replayed> all) {
-    try {
-      OutputFile.write(junit, JUnitReport.xml(all.stream().map(Replayed::testCase).toList()));
-    } catch (IOException e) {
-      throw AdminException.cannotWrite(junit, e);
-    }
-  }
-
   private static List<Path> scenarios(Path path) {
     if (!Files.isDirectory(path)) {
       return List.of(path);
     }
-    try (Stream<Path> files = Files.walk(path)) {
-      List<Path> found =
-          files
-              .filter(file -> String.valueOf(file.getFileName()).matches("[^.].*\\.yaml"))
-              .filter(file -> !file.toString().contains("/target/"))
-              .sorted()
-              .toList();
-      if (found.isEmpty()) {
-        throw INVALID_INPUT.exception("No scenario (.yaml) found in '%s'.", path);
-      }
-      return found;
-    } catch (IOException e) {
-      throw AdminException.cannotRead(path, e);
+    List<Path> found =
+        ProjectFiles.in(path).stream()
+            .filter(file -> ProjectFiles.contentOf(file) == ProjectFiles.Content.SCENARIO)
+            .toList();
+    if (found.isEmpty()) {
+      throw INVALID_INPUT.exception("No scenario (.yaml) found in '%s'.", path);
     }
+    return found;
   }
 }

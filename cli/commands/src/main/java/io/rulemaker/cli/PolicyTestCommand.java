@@ -1,0 +1,181 @@
+package io.rulemaker.cli;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.CommandErrorHandling;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import io.rulemaker.scenarios.policy.PolicyTestFile;
+import io.rulemaker.scenarios.replay.Replay;
+import io.rulemaker.scenarios.replay.ReplayListener;
+import io.rulemaker.scenarios.replay.ReplayResult;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs the unit tests and scenarios of a policy project. */
+@Command(
+    name = "test",
+    description = {
+      "Run the unit tests and scenarios of a policy project. Searches directories recursively, and"
+          + " lists the rules that fired in no test."
+    },
+    exitCodeList = {
+      "0:all tests passed",
+      "1:a test failed or, with --fail-uncovered, a rule never fired",
+      "65:a test file is invalid",
+      "78:a policy is invalid",
+      "105:no test was found"
+    })
+final class PolicyTestCommand implements Callable<Integer> {
+  @Parameters(
+      paramLabel = "FILE|DIRECTORY",
+      defaultValue = ".",
+      description = "Project directories or test files (default: the current directory).")
+  private List<Path> roots;
+
+  @Option(
+      names = "--run",
+      paramLabel = "REGEX",
+      description = "Run only the tests whose name, title or file contains a match.")
+  private Pattern filter;
+
+  @Option(
+      names = "--junit",
+      paramLabel = "OUT",
+      description = "Write the results to this file as JUnit XML.")
+  private Path junit;
+
+  @Option(names = "--fail-uncovered", description = "Fail if a rule fires in no test.")
+  private boolean failUncovered;
+
+  @Mixin private Output output;
+  @Mixin private WatchOption watch;
+
+  private record FailedTest(String file, String name, List<String> failures) {}
+
+  @Override
+  public Integer call() {
+    output.rejectXml();
+    return watch.run(inputs -> new Run(inputs).all());
+  }
+
+  /** One run of all tests. An invalid file fails alone. */
+  private final class Run implements ReplayListener {
+    private final WatchedInputs inputs;
+    private final List<Element> testCases = new ArrayList<>();
+    private final List<FailedTest> failed = new ArrayList<>();
+    private final Set<Derivation> rules = new LinkedHashSet<>();
+    private final Set<Derivation> covered = new HashSet<>();
+    private int exitCode;
+
+    Run(WatchedInputs inputs) {
+      this.inputs = inputs;
+    }
+
+    int all() {
+      for (Path root : roots) {
+        inputs.addValue(() -> ProjectFiles.in(root));
+        List<Path> files = ProjectFiles.in(root);
+        files.forEach(inputs::add);
+        files.forEach(file -> run(file, root));
+      }
+      if (testCases.isEmpty()) {
+        throw NOT_FOUND.exception(
+            "No tests found in %s: %s.",
+            roots, filter == null ? "add a .yaml file" : "none matches --run");
+      }
+      rules.removeAll(covered);
+      for (Derivation rule : rules) {
+        String problem = rule + " is not covered by any test; add a test in which it fires";
+        if (failUncovered) {
+          add(rule.policy(), rule.rule(), List.of(problem));
+        } else {
+          output.console.error(problem);
+        }
+      }
+      JUnitReport.write(junit, "rulemaker policy test", testCases);
+      int passed = testCases.size() - failed.size();
+      output.progress(passed + " passed, " + failed.size() + " failed");
+      output.show(Map.of("passed", passed, "failed", failed, "uncovered", rules));
+      return Math.max(exitCode, failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND);
+    }
+
+    private void run(Path file, Path root) {
+      try {
+        switch (ProjectFiles.contentOf(file)) {
+          case POLICY -> checkPolicy(ProjectFiles.absolute(file));
+          case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root));
+          case SCENARIO -> runScenario(ScenarioReader.read(file, inputs::add));
+          case OTHER_YAML ->
+              output.console.error("Skipped " + file + ": neither tests nor a scenario");
+        }
+      } catch (YamlException | ScenarioException | RuntimeException e) {
+        exitCode = Math.max(exitCode, CommandErrorHandling.report(e, output.console));
+        testCases.add(JUnitReport.ofError(file, e.getMessage()));
+        failed.add(new FailedTest(file.toString(), "", List.of(String.valueOf(e.getMessage()))));
+      }
+    }
+
+    private void checkPolicy(Path file) {
+      if (filter == null || failUncovered) {
+        rules.addAll(
+            EffectivePolicies.of(List.of(), List.of(file)).user().orElseThrow().concludingRules());
+      }
+    }
+
+    private boolean isSelected(String file, String name) {
+      return filter == null || filter.matcher(file).find() || filter.matcher(name).find();
+    }
+
+    private void runUnitTests(Path file, List<Path> policies) throws YamlException {
+      policies.forEach(inputs::add);
+      for (PolicyTestFile.Outcome outcome :
+          PolicyTestFile.read(file).run(EffectivePolicies.of(List.of(), policies))) {
+        if (isSelected(file.toString(), outcome.name())) {
+          fired(outcome.concluding());
+          add(file.toString(), outcome.name(), outcome.failures());
+        }
+      }
+    }
+
+    private void runScenario(Scenario scenario) throws ScenarioException {
+      if (isSelected(scenario.file(), scenario.title())) {
+        ReplayResult result = Replay.run(scenario, this);
+        result.warnings().forEach(output.console::warn);
+        add(result.file(), result.title(), JUnitReport.failures(result));
+      }
+    }
+
+    @Override
+    public void fired(Set<Derivation> concluding) {
+      covered.addAll(concluding);
+    }
+
+    private void add(String file, String name, List<String> failures) {
+      testCases.add(JUnitReport.of(file, name, failures));
+      if (!failures.isEmpty()) {
+        failed.add(new FailedTest(file, name, failures));
+        output.progress("FAILED " + file + ": " + name);
+        failures.forEach(line -> output.progress("  " + line));
+      }
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.rulemaker.cli;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.rules.PolicySource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the policies, unit tests and scenarios in a directory and its subdirectories. */
+final class ProjectFiles {
+  /** The content of a file. */
+  enum Content {
+    POLICY,
+    UNIT_TESTS,
+    SCENARIO,
+    OTHER_YAML
+  }
+
+  private ProjectFiles() {}
+
+  /** Returns the policies and YAML files, sorted, except hidden files and build output. */
+  static List<Path> in(Path root) {
+    if (!Files.isDirectory(root)) {
+      return List.of(root);
+    }
+    try (Stream<Path> entries = Files.list(root)) {
+      return entries
+          .filter(
+              entry ->
+                  entry
+                      .getFileName()
+                      .toString()
+                      .matches(
+                          Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                              ? "(?!target$)[^.].*"
+                              : "[^.].*\\.(drl|ya?ml)"))
+          .sorted()
+          .flatMap(entry -> in(entry).stream())
+          .toList();
+    } catch (IOException e) {
+      throw AdminException.cannotRead(root, e);
+    }
+  }
+
+  /** Classifies a file. An unreadable one counts as a scenario, so that its error is reported. */
+  static Content contentOf(Path file) {
+    if (PolicySource.isPolicyFile(file)) {
+      return Content.POLICY;
+    }
+    try {
+      YamlFile yaml = YamlFile.read(file);
+      if (Stream.of("/cluster", "/steps").anyMatch(yaml::has)) {
+        return Content.SCENARIO;
+      }
+      return Stream.of("/0", "/given", "/expect", "/never").anyMatch(yaml::has)
+          ? Content.UNIT_TESTS
+          : Content.OTHER_YAML;
+    } catch (YamlException e) {
+      return Content.SCENARIO;
+    }
+  }
+
+  /**
+   * Returns the policies that a file of unit tests is about: those in its directory, or else those
+   * below it. If there are none, the parent directories are searched likewise, up to the root.
+   */
+  static List<Path> policiesOf(Path tests, Path root) {
+    for (Path entry = absolute(tests); ; entry = entry.getParent()) {
+      Path directory = entry.getParent();
+      List<Path> below = in(directory).stream().filter(PolicySource::isPolicyFile).toList();
+      List<Path> beside =
+          below.stream().filter(file -> file.getParent().equals(directory)).toList();
+      if (!below.isEmpty()) {
+        return beside.isEmpty() ? below : beside;
+      }
+      if (absolute(root).startsWith(directory)) {
+        throw NOT_FOUND.exception(
+            "No policy (.drl) found for '%s': specify a directory that contains both.", tests);
+      }
+    }
+  }
+
+  static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+}

@@ -1,0 +1,38 @@
+package io.rulemaker.cli.console;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.OutputFile;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Writes the files of a command whose result is a directory. */
+public final class NewFiles {
+  private NewFiles() {}
+
+  /** Writes texts by their relative paths, and lists the files. Writes nothing if any exists. */
+  public static void write(Output output, Path directory, Map<String, String> texts) {
+    Map<Path, String> files = new TreeMap<>();
+    texts.forEach((name, text) -> files.put(directory.resolve(name).normalize(), text));
+    for (Path file : files.keySet()) {
+      if (!file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
+        throw AdminException.cannotWrite(file, new IOException("it is outside " + directory));
+      } else if (Files.exists(file)) {
+        throw AdminException.cannotWrite(file, new FileAlreadyExistsException(file.toString()));
+      }
+    }
+    files.forEach(
+        (file, text) -> {
+          try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            OutputFile.write(file, text);
+          } catch (IOException e) {
+            throw AdminException.cannotWrite(file, e);
+          }
+        });
+    output.list(files.keySet().stream().map(Path::toString).toList(), file -> "Wrote " + file);
+  }
+}
