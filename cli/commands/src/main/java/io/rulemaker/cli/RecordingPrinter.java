@@ -59,7 +59,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     } else {
       output.progress("DIFFERENT  " + file + ": " + result.differences() + " of " + counts);
       if (recordedWithCustomPolicies && policies.isEmpty()) {
-        output.progress("      The cluster used custom policies; pass them with --policies.");
+        output.progress("      If the leader had local policy files, pass them with --policies.");
       }
     }
     return result.same();

@@ -76,12 +76,19 @@ public sealed interface Recording extends Message {
    * @param atMs the time, in ms since the Unix epoch
    * @param decisions the decisions made in this step, in order
    * @param ending whether the step began one more decision that was never executed
+   * @param disabledPolicies an element whose attributes list the policies that are disabled from
+   *     this step on, and their bans; null if they are unchanged
    */
-  record StepTaken(long atMs, List<Event> events, List<Decided> decisions, Ending ending)
+  record StepTaken(
+      long atMs,
+      List<Event> events,
+      List<Decided> decisions,
+      Ending ending,
+      Element disabledPolicies)
       implements Recording {
     /** Creates a step that executed all of its decisions. */
     public StepTaken(long atMs, List<Event> events, List<Decided> decisions) {
-      this(atMs, events, decisions, Ending.COMPLETED);
+      this(atMs, events, decisions, Ending.COMPLETED, null);
     }
 
     public StepTaken {

@@ -6,15 +6,20 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.Ending;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * Recomputes the decisions of a recording. Each decision is recomputed from the recorded state, and
@@ -22,9 +27,10 @@ import java.util.Deque;
  * where it arises and does not affect later decisions.
  */
 public final class RecordingReplay {
-  private final Scheduler scheduler;
+  private final List<PolicySource> files;
   private final Listener listener;
   private final Deque<Recording.Decided> recorded = new ArrayDeque<>();
+  private List<PolicySource> active;
   private SchedulerSession session;
   private Controller controller;
   private Ending ending;
@@ -60,9 +66,12 @@ public final class RecordingReplay {
     }
   }
 
-  /** Creates a replay that recomputes the decisions with the given policies. */
+  /**
+   * Creates a replay that recomputes the decisions with the recorded policies. The given ones are
+   * added, and replace those of the same names.
+   */
   public RecordingReplay(PolicySet policies, Listener listener) {
-    this.scheduler = new Scheduler(policies);
+    this.files = policies.sources();
     this.listener = listener;
   }
 
@@ -92,11 +101,11 @@ public final class RecordingReplay {
     segments++;
     atMs = beginning.atMs();
     listener.segment(beginning);
-    session = new SchedulerSession(scheduler);
+    active = null;
     Decision before = null;
     if (beginning.causes().isEmpty() && beginning.transitions() > 0) {
       long seconds = Math.floorDiv(atMs, 1000L);
-      before = scheduler.schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
+      before = schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
     }
     // The policies under test apply only to scheduling decisions. The controller itself always uses
     // the built-in policies.
@@ -107,6 +116,9 @@ public final class RecordingReplay {
     steps++;
     atMs = step.atMs();
     ending = step.ending();
+    if (step.disabledPolicies() != null) {
+      PolicyRecord.of(step.disabledPolicies()).writeTo(controller.cib());
+    }
     recorded.clear();
     recorded.addAll(step.decisions());
     try {
@@ -125,6 +137,21 @@ public final class RecordingReplay {
     }
   }
 
+  private Decision schedule(ClusterSnapshot snapshot) {
+    PolicyRecord.of(snapshot.cib()).withoutReplaced(files).writeTo(snapshot.cib());
+    List<PolicySource> sources =
+        PolicySource.replace(ConfiguredPolicies.enabled(snapshot.cib()), files);
+    if (!sources.equals(active)) {
+      try {
+        session = new SchedulerSession(new Scheduler(PolicySet.of(sources)));
+      } catch (PolicyException e) {
+        throw new IllegalArgumentException(e.problems().get(0), e);
+      }
+      active = sources;
+    }
+    return session.decide(snapshot);
+  }
+
   private void abandonSegment(String why) {
     differences++;
     controller = null;
@@ -140,7 +167,7 @@ public final class RecordingReplay {
     if (recorded.isEmpty() && ending != Ending.COMPLETED) {
       return null; // The decision stays pending, as it did in the cluster.
     }
-    Decision now = session.decide(snapshot);
+    Decision now = schedule(snapshot);
     decisions++;
     Recording.Decided then = recorded.poll();
     if (then == null) {

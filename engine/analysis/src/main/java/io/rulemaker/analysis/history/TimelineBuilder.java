@@ -58,6 +58,7 @@ public final class TimelineBuilder {
 
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
+  private final PolicyEvents policyEvents = new PolicyEvents();
   private final ServiceStates states = new ServiceStates();
   private final ServiceTracker services = new ServiceTracker(states);
   private final Map<String, Long> fencingStartsMs = new LinkedHashMap<>();
@@ -109,6 +110,7 @@ public final class TimelineBuilder {
   public List<TimelineEvent> take(Recording line) {
     int before = events.size();
     recordBrokerOutage(line);
+    events.addAll(policyEvents.take(line));
     if (line instanceof Recording.SegmentBegun beginning) {
       begin(beginning);
     } else if (line instanceof Recording.StepTaken step) {

@@ -17,6 +17,7 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.transition.GraphXml;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
@@ -54,6 +55,7 @@ public final class StreamRecorder {
   private long polledMs;
   private boolean segmentRequested;
   private SegmentBegun pendingCheckpoint;
+  private PolicyRecord recordedPolicies;
 
   /** A line of the recording. A step's decisions are not in {@code what}, but in the list. */
   private record Line(long number, long atMs, Recording what, List<MadeDecision> decisions) {
@@ -63,7 +65,8 @@ public final class StreamRecorder {
               step.atMs(),
               step.events(),
               decisions.stream().map(each -> each.toRecording(fencingOnly)).toList(),
-              step.ending())
+              step.ending(),
+              step.disabledPolicies())
           : what;
     }
   }
@@ -172,12 +175,25 @@ public final class StreamRecorder {
 
   private void addStep(List<Event> handled, List<MadeDecision> made, Ending ending) {
     if (segmentStart > 0 && (!handled.isEmpty() || !made.isEmpty() || ending != Ending.COMPLETED)) {
-      add(new StepTaken(startedMs, handled, List.of(), ending), made);
+      add(
+          new StepTaken(
+              startedMs, handled, List.of(), ending, made.isEmpty() ? null : changedPolicyRecord()),
+          made);
     }
+  }
+
+  /** Returns the disabled policies of the last decision, or null if they are already recorded. */
+  private Element changedPolicyRecord() {
+    PolicyRecord before = recordedPolicies;
+    recordedPolicies = PolicyRecord.of(controller.cib()).schedulerInput();
+    Element attributes = new Element("policies");
+    recordedPolicies.writeTo(attributes);
+    return recordedPolicies.equals(before) ? null : attributes;
   }
 
   private void addSegmentStart(SegmentBegun checkpoint) {
     segmentRequested = false;
+    recordedPolicies = PolicyRecord.of(checkpoint.cib()).schedulerInput();
     add(checkpoint, List.of());
     segmentStart = last;
   }
