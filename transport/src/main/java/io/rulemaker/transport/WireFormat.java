@@ -21,6 +21,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Command;
@@ -55,6 +56,7 @@ public final class WireFormat {
           WitnessMessage.class,
           Recording.class,
           Incidents.class,
+          IncidentExport.class,
           ResilienceSummary.class);
 
   static final Map<String, Class<? extends Message>> TYPES = types();

@@ -26,6 +26,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
@@ -154,6 +155,7 @@ class WireFormatTest {
         new Command.GetIncidents("2026-11-21T12:00:00Z"),
         INCIDENTS,
         new Reply.Analyzed(INCIDENTS),
+        new IncidentExport(Map.of("scenario.yaml", "title: n1 was lost")),
         FINDINGS.survival(),
         new Reply.Versions(
             List.of(

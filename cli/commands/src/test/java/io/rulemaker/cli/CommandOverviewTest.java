@@ -82,7 +82,7 @@ class CommandOverviewTest {
           configure property a=b     | did you mean 'rulemaker property'?
           policy undo                | did you mean 'rulemaker configure undo'?
           attribute a=b              | did you mean 'rulemaker node attribute'?
-          incident lsit              | 'rulemaker incident lsit': expected one of list, show
+          incident lsit              | 'rulemaker incident lsit': expected one of export, list, show
           ticket show                | expected one of activate, grant, list, revoke, standby
           """)
   void suggestsAlternativesToUnknownCommand(String command, String message) {

@@ -8,6 +8,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.ConfigurationText;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -70,13 +71,22 @@ public final class HistoryQueries {
    * timeline.
    */
   public Incidents incidents(String id) {
-    Reply reply = connection.ask(new Command.GetIncidents(id));
-    if (reply instanceof Reply.Analyzed analyzed
-        && analyzed.result() instanceof Incidents incidents) {
-      return incidents;
+    return ask(new Command.GetIncidents(id), Incidents.class);
+  }
+
+  /** Returns the files of a scenario that reproduces an incident. Requires the operator role. */
+  public IncidentExport export(String id) {
+    caller.requireOperator();
+    return ask(new Command.GetIncidents(id, true), IncidentExport.class);
+  }
+
+  private <T> T ask(Command.GetIncidents request, Class<T> type) {
+    Reply reply = connection.ask(request);
+    if (reply instanceof Reply.Analyzed analyzed && type.isInstance(analyzed.result())) {
+      return type.cast(analyzed.result());
     }
     AdminException failure = AdminException.of(reply);
-    throw id != null && failure.kind() == INVALID_INPUT
+    throw request.incident() != null && failure.kind() == INVALID_INPUT
         ? NOT_FOUND.exception(failure.getMessage())
         : failure;
   }

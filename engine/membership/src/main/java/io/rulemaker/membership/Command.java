@@ -326,8 +326,13 @@ public sealed interface Command extends Message {
    *
    * @param incident the incident to return, with its timeline; null for the incidents of the last
    *     day
+   * @param export whether to return the files of the incident's scenario instead of its report
    */
-  record GetIncidents(String incident) implements Command {
+  record GetIncidents(String incident, boolean export) implements Command {
+    public GetIncidents(String incident) {
+      this(incident, false);
+    }
+
     public GetIncidents {
       Require.textOrNull(incident, "incident");
     }

@@ -184,6 +184,7 @@ public final class NodeService {
             config.lossDetectionMs(),
             loop,
             clocks.wall(),
+            decisions::userPolicies,
             new EventDispatcher(integrations, alerts, loop::leads));
     this.storageProbe =
         new StorageProbe(

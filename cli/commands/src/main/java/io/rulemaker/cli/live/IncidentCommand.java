@@ -4,12 +4,16 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.controller.report.Incident.seconds;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.NewFiles;
+import io.rulemaker.cli.console.Program;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows recent incidents and their impact. */
@@ -54,19 +58,45 @@ public final class IncidentCommand extends ClusterQueryCommand {
               paramLabel = "INCIDENT",
               description = "Incident ID, as shown by 'incident list'.")
           String id) {
-    Incidents reply = session.admin().history().incidents(id);
-    List<Incident> incidents = reply.incidents();
-    warnIfIncomplete(session, reply);
-    if (incidents.isEmpty()) {
-      throw NOT_FOUND.exception(noIncidents(reply));
-    }
-    Incident incident = incidents.get(0);
+    Incident incident = find(session, id);
     if (!incident.unknown().isEmpty()) {
       session.output.console.error(
           "This is the view of one member. If it was isolated, run 'rulemaker incident show' on"
               + " another member for what happened meanwhile.");
     }
     session.output.show(incident, () -> print(session, incident), () -> xml(incident));
+  }
+
+  @Command(
+      name = "export",
+      description =
+          "Write an incident as a scenario for 'rulemaker replay'. The directory also contains the"
+              + " configuration without secrets, and the policies.")
+  static void export(
+      @Mixin LiveSession session,
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "INCIDENT",
+              description = "Incident ID (default: the first that 'incident list' shows).")
+          String id,
+      @Option(
+              names = {"-o", "--out"},
+              paramLabel = "DIRECTORY",
+              description = "Directory to write (default: incident-ID).")
+          Path out) {
+    session.output.rejectXml();
+    String found = find(session, id).id();
+    Path directory = out == null ? Path.of("incident-" + found.replace(":", "")) : out;
+    NewFiles.write(session.output, directory, session.admin().history().export(found).files());
+    session.output.progress("Replay it with: " + Program.NAME + " replay " + directory);
+  }
+
+  private static Incident find(LiveSession session, String id) {
+    Incidents reply = session.admin().history().incidents(id);
+    warnIfIncomplete(session, reply);
+    return reply.incidents().stream()
+        .findFirst()
+        .orElseThrow(() -> NOT_FOUND.exception(noIncidents(reply)));
   }
 
   /** Warns about unreadable reports, and if this member may have missed the latest incident. */

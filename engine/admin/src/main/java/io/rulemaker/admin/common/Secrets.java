@@ -79,6 +79,11 @@ public final class Secrets {
     return redactor.without(text);
   }
 
+  /** Redacts only the collected secrets, so that source code keeps its syntax. */
+  public String withoutKnownValues(String text) {
+    return redactor.withoutKnownValues(text);
+  }
+
   /** Returns the CIB as XML with secrets redacted and digests removed. */
   public String without(Element cib) {
     return CibWriter.write(redacted(cib));

@@ -4,16 +4,23 @@ import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.transport.VersionedJson;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,9 +93,40 @@ final class IncidentStore {
 
   /** Stores or replaces the report of one incident, and deletes the reports beyond the limit. */
   void save(Incidents report) throws IOException {
-    write(fileOf(report.incidents().get(0).id()), report);
+    write(fileOf(report.incidents().get(0).id()), JSON.write(report));
     for (Path old : files().stream().skip(MAX_REPORTS).toList()) {
+      Files.deleteIfExists(exportOf(old));
       Files.delete(old);
+    }
+  }
+
+  void saveExport(String id, IncidentExport export) throws IOException {
+    write(exportOf(fileOf(id)), compress(JSON.write(export)));
+  }
+
+  /** Reads the scenario of an incident. The ID may come from an untrusted client. */
+  Optional<IncidentExport> findExport(String id) throws IOException {
+    return id.matches(ID_PATTERN) && Files.exists(exportOf(fileOf(id)))
+        ? Optional.of(
+            JSON.read(decompress(Files.readAllBytes(exportOf(fileOf(id)))), IncidentExport.class))
+        : Optional.empty();
+  }
+
+  private static Path exportOf(Path report) {
+    return Path.of(report + ".export.gz");
+  }
+
+  static byte[] compress(byte[] content) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
+      out.write(content);
+    }
+    return bytes.toByteArray();
+  }
+
+  static byte[] decompress(byte[] content) throws IOException {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
+      return in.readAllBytes();
     }
   }
 
@@ -109,17 +147,17 @@ final class IncidentStore {
   }
 
   void saveCheckpoint(Timeline timeline) throws IOException {
-    write(checkpoint, timeline);
+    write(checkpoint, JSON.write(timeline));
   }
 
   private Path fileOf(String id) {
     return directory.resolve(id + SUFFIX);
   }
 
-  private synchronized void write(Path file, Object content) throws IOException {
+  private synchronized void write(Path file, byte[] content) throws IOException {
     DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
-      durable.write(JSON.write(content)).commit();
+      durable.write(content).commit();
     }
   }
 }

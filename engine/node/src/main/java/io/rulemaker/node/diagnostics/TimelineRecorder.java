@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.Timeline;
@@ -15,6 +16,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.host.ThreadPriority;
+import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +50,8 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
 
   private final IncidentStore store;
+  private final IncidentJournal journal = new IncidentJournal();
+  private final Supplier<List<PolicySource>> activePolicies;
   private final MemberClient member;
   private final Clock clock;
   private final Listener listener;
@@ -92,7 +97,13 @@ public final class TimelineRecorder implements AutoCloseable {
 
   /** Creates a recorder that stores incidents in a directory; the loss detection time is in ms. */
   public TimelineRecorder(
-      Path directory, long detectionMs, MemberClient member, Clock clock, Listener listener) {
+      Path directory,
+      long detectionMs,
+      MemberClient member,
+      Clock clock,
+      Supplier<List<PolicySource>> activePolicies,
+      Listener listener) {
+    this.activePolicies = activePolicies;
 
     this.store = new IncidentStore(directory);
     this.member = member;
@@ -223,11 +234,15 @@ public final class TimelineRecorder implements AutoCloseable {
         }
       }
       contactMs = clock.nowMs();
+      journal.take(page);
       changedSinceCheckpoint |= !page.lines().isEmpty();
       if (page.completeMs() > 0) {
         checkpointIfDue();
       }
       if (page.lines().isEmpty()) {
+        if (page.settled() && journal.needsSnapshot(page.completeMs())) {
+          snapshot(page.completeMs());
+        }
         if (page.settled()
             && !idleReported
             && Math.abs(clock.nowMs() - askedMs) >= Incident.QUIET_MS) {
@@ -240,6 +255,19 @@ public final class TimelineRecorder implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot record the cluster timeline; retrying in {} ms", POLL_INTERVAL_MS, e);
       Thread.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  /** Keeps the state of the idle cluster, from which the next incident can be replayed. */
+  private void snapshot(long leaderMs) throws IOException {
+    if (member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state
+        && state.settled()
+        && state.cib() != null) {
+      journal.snapshot(
+          leaderMs + clock.nowMs() - contactMs,
+          state.cib(),
+          activePolicies.get(),
+          retention().unreported());
     }
   }
 
@@ -273,6 +301,9 @@ public final class TimelineRecorder implements AutoCloseable {
   private void publish(Incidents report) throws IOException {
     store.save(report);
     Incident incident = report.incidents().get(0);
+    if (!incident.ongoing() || !ongoing.containsKey(incident.id())) {
+      saveExport(incident);
+    }
     Incident before =
         incident.ongoing() ? ongoing.put(incident.id(), incident) : ongoing.remove(incident.id());
     if (incident.id().compareTo(newestIncidentId) > 0) {
@@ -284,6 +315,18 @@ public final class TimelineRecorder implements AutoCloseable {
           "Incident {}: {}; run 'rulemaker incident show' for details",
           incident.id(),
           incident.account());
+    }
+  }
+
+  private void saveExport(Incident incident) {
+    try {
+      Optional<IncidentExport> export = journal.export(incident);
+      if (export.isPresent()) {
+        store.saveExport(incident.id(), export.get());
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot save the scenario of incident {}; export it on another member", incident.id(), e);
     }
   }
 
@@ -317,7 +360,9 @@ public final class TimelineRecorder implements AutoCloseable {
     try {
       return request.incident() == null
           ? listIncidents(now, current)
-          : findIncident(request.incident(), now, current);
+          : request.export()
+              ? export(request.incident(), current)
+              : findIncident(request.incident(), now, current);
     } catch (IOException e) {
       return new Reply.Refused(
           Reply.Kind.INVALID, "cannot read an incident report: " + e.getMessage());
@@ -361,6 +406,19 @@ public final class TimelineRecorder implements AutoCloseable {
         ? new Reply.Analyzed(stored.get())
         : new Reply.Refused(
             Reply.Kind.INVALID, "incident '" + id + "' not found; see 'rulemaker incident list'");
+  }
+
+  private Reply export(String id, List<Incident> current) throws IOException {
+    Incident open = current.stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
+    Optional<IncidentExport> found = open == null ? Optional.empty() : journal.export(open);
+    found = found.isPresent() ? found : store.findExport(id);
+    return found.isPresent()
+        ? new Reply.Analyzed(found.get())
+        : new Reply.Refused(
+            Reply.Kind.INVALID,
+            "this member has no record of the state before incident '"
+                + id
+                + "'; export it on another member");
   }
 
   @Override

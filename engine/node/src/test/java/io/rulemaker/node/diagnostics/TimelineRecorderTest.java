@@ -13,6 +13,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
@@ -73,6 +74,7 @@ class TimelineRecorderTest {
         (command, answer) ->
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
         () -> nowMs,
+        List::of,
         listener);
   }
 
@@ -381,5 +383,26 @@ class TimelineRecorderTest {
   private static Incidents incidents(TimelineRecorder timelineRecorder, String id) {
     Reply reply = timelineRecorder.query(new Command.GetIncidents(id));
     return (Incidents) assertInstanceOf(Reply.Analyzed.class, reply).result();
+  }
+
+  @Test
+  void exportsIncidentAfterServiceRestart() throws Exception {
+    lines.add(segmentStart(BEGIN_MS));
+    completeMs = BEGIN_MS + 1_000;
+    String id = Incident.idAt(BEGIN_MS + 50_000);
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      polls.acquire(3); // The recorder has seen the idle cluster.
+      lines.add(lossOfN1());
+      while (notifications.stream().noneMatch(each -> each.startsWith("n1 was lost:"))) {
+        Thread.sleep(20);
+      }
+    }
+    Reply reply = timelineRecorder().query(new Command.GetIncidents(id, true));
+    IncidentExport export = (IncidentExport) assertInstanceOf(Reply.Analyzed.class, reply).result();
+    assertTrue(export.files().get("scenario.yaml").contains("node-lost: [n1]"), export::toString);
+    assertInstanceOf(
+        Reply.Refused.class,
+        timelineRecorder().query(new Command.GetIncidents("../incidents/" + id, true)));
   }
 }

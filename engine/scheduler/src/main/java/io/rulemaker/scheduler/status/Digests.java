@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.status;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.scheduler.config.DigestedParameters;
 import io.rulemaker.scheduler.config.OperationSettings;
@@ -7,6 +8,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,6 +64,24 @@ public final class Digests {
   /** Returns the digest cache of the current scheduler run. */
   public static Digests of(Cluster cluster) {
     return cluster.part(Digests.class, Digests::new);
+  }
+
+  /** Replaces the digests in the CIB with those of the current parameters, as after a restart. */
+  public void rewrite() {
+    for (Element state : cluster.cib.childrenOf("status", "node_state")) {
+      Node node = cluster.nodes.named(state.get("uname", ""));
+      for (Element xml : state.descendants("lrm_rsc_op")) {
+        String id = xml.parent().id();
+        Resource resource = cluster.resource(cluster.resource(id) == null ? id + ":0" : id);
+        OperationEntry entry = OperationEntry.parse(xml);
+        xml.set("op-restart-digest", xml.has("op-force-restart") ? "" : null)
+            .set("op-secure-digest", null);
+        if (node != null && entry != null && resource instanceof Primitive primitive) {
+          Current current = compute(primitive, node, entry);
+          xml.set("op-digest", current.all).set("op-restart-digest", current.restart);
+        }
+      }
+    }
   }
 
   /** Returns whether the parameters of a recorded operation are known to have changed (ST-44). */

@@ -1,0 +1,206 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.analysis.history.IncidentFinder;
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.diagnostics.IncidentJournal;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.ScenarioReader;
+import io.rulemaker.scenarios.recording.RecordingHeader;
+import io.rulemaker.scenarios.recording.RecordingWriter;
+import io.rulemaker.scenarios.replay.CompletedAction;
+import io.rulemaker.scenarios.replay.Replay;
+import io.rulemaker.scenarios.replay.ReplayListener;
+import io.rulemaker.scenarios.replay.ReplayResult;
+import io.rulemaker.scenarios.replay.ScenarioInput;
+import io.rulemaker.scenarios.replay.StepSource;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Records incidents of a simulated cluster as a member does, and replays the records. */
+class IncidentExportTest {
+  private static final String CLUSTER =
+      """
+      node 1: n1
+      node 2: n2
+      node 3: n3
+      primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3" password=hunter22
+      primitive app Dummy params passwd=sesame99 op monitor interval=10s
+      primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted \
+        op monitor interval=11s role=Unpromoted
+      clone db-clone db meta promotable=true
+      location home app 100: n2
+      rsc_defaults resource-stickiness=1
+      """;
+
+  private static final String POLICY =
+      """
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+      rule "app needs a license"
+      when
+        ClusterNode( $n : name )
+        not NodeAttribute( node == $n, name == "seats", Integer.parseInt( value ) > 0 )
+      then insertLogical( new NodeBan( "app", $n, "" ) );
+      end
+      """;
+
+  @TempDir Path directory;
+  private final IncidentJournal journal = new IncidentJournal();
+  private final TimelineBuilder timeline = new TimelineBuilder(7_000);
+  private final List<Recording> recording = new ArrayList<>();
+  private Reply.Recorded position = new Reply.Recorded("", 0, 0, List.of(), false, 0);
+  private VirtualCluster cluster;
+
+  /** Collects the actions after the start of the cluster. */
+  private static final class Actions implements ReplayListener {
+    final List<String> done = new ArrayList<>();
+
+    @Override
+    public void acted(long timeMs, CompletedAction action) {
+      if (action.changes()) {
+        done.add(action + " " + action.ok());
+        done.sort(null);
+      }
+    }
+  }
+
+  private void poll() {
+    Reply.Recorded asked = position;
+    cluster.machines().stream()
+        .filter(SimulatedMachine::serves)
+        .reduce((one, next) -> next)
+        .orElseThrow()
+        .service()
+        .ask(
+            new Command.GetRecording(asked.term(), asked.last(), false),
+            reply -> {
+              if (reply instanceof Reply.Recorded page && position.equals(asked)) {
+                position = page;
+                journal.take(page);
+                recording.addAll(page.lines());
+                page.lines().forEach(timeline::take);
+              }
+            });
+    cluster.time().after(250, this::poll);
+  }
+
+  /** Runs steps while recording, and returns their actions. */
+  private List<String> record(String steps) throws Exception {
+    Files.writeString(directory.resolve("cluster.crm"), CLUSTER);
+    Element licensed = ScenarioInput.cib("cluster", CLUSTER);
+    ConfiguredPolicies.put(
+        licensed.child("configuration"), new PolicySource("license.drl", POLICY));
+    Files.writeString(directory.resolve("licensed.xml"), CibWriter.write(licensed));
+    Scenario scenario =
+        ScenarioReader.read(
+            Files.writeString(
+                directory.resolve("original.yaml"),
+                "cluster: cluster.crm\nsteps: [wait: 20s, " + steps + ", wait: 20s]"));
+    Actions actions = new Actions();
+    StepSource source = StepSource.of(scenario.steps());
+    Replay.run(
+        scenario,
+        PolicySet.builtIn(),
+        state -> {
+          if (cluster == null) {
+            cluster = state.virtual();
+            actions.done.clear();
+            assertDoesNotThrow(
+                () ->
+                    journal.snapshot(
+                        cluster.time().nowMs(), state.observed().cib, List.of(), List.of()));
+            poll();
+          }
+          return source.next(state);
+        },
+        actions);
+    return actions.done;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "node-lost: n1",
+        "node-lost: n2",
+        "node-lost: [n1, n2]",
+        "node-lost: n2, node-joined: n2",
+        "fencing-fails: n2, node-lost: n2",
+        "service-fails: app",
+        "service-fails: {resource: db, node: n1}",
+        "operation-hangs: {resource: app, operation: monitor}",
+        "operation-fails: {resource: app, operation: stop, reason: bad sesame99}, move: app",
+        "operation-fails: {resource: app, operation: start, node: n2}, service-fails: app, cleanup: all",
+        "operation-fails: {resource: db, operation: stop, node: n1}, standby: n1",
+        "node-leaves: n3, standby: [n1, n2]",
+        "configure: licensed.xml, wait: 1min, attribute: {node: n3, name: seats, value: 1}"
+      })
+  void exportReplaysWithSameActionsAndWithoutSecrets(String steps) throws Exception {
+    List<String> original = record(steps);
+    Incident incident = IncidentFinder.in(timeline.build().until(cluster.time().nowMs())).get(0);
+    Map<String, String> files = journal.export(incident).orElseThrow().files();
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      assertFalse(file.getValue().matches("(?s).*(hunter22|sesame99).*"), file.getKey());
+      Files.createDirectories(directory.resolve(file.getKey()).getParent());
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
+    Actions replayed = new Actions();
+    ReplayResult result =
+        Replay.run(ScenarioReader.read(directory.resolve("scenario.yaml")), replayed);
+    assertEquals(List.of(), result.failures(), files.get("scenario.yaml"));
+    assertEquals(original, replayed.done, files.get("scenario.yaml"));
+    assertTrue(result.checks() > 0);
+  }
+
+  @Test
+  void recordingFollowsPolicyThatIsLoadedAndDisabled() throws Exception {
+    record("configure: licensed.xml, attribute: {node: n3, name: seats, value: x}, standby: n1");
+    assertEquals(
+        List.of(
+            "NEWS policy license.drl was loaded",
+            "FAILURE policy license.drl was disabled after a failure"),
+        timeline.build().events().stream()
+            .filter(each -> each.subject().equals("license.drl"))
+            .map(each -> each.kind() + " " + each.text())
+            .toList());
+
+    Path file = directory.resolve("recording.jsonl");
+    try (RecordingWriter writer =
+        RecordingWriter.create(file, new RecordingHeader(RecordingHeader.FORMAT, 1, "", "", ""))) {
+      writer.write("n1", recording);
+    }
+    StringWriter out = new StringWriter();
+    Console console = new Console(new PrintWriter(out), new PrintWriter(out));
+    assertEquals(0, Main.run(new String[] {"replay", file.toString()}, console), out::toString);
+
+    Path empty = Files.writeString(directory.resolve("license.drl"), "package site;");
+    assertEquals(
+        1, Main.run(new String[] {"replay", "--policy=" + empty, file.toString()}, console));
+    assertTrue(out.toString().matches("(?s).*recorded: Stop +app.*"), out::toString);
+  }
+}
