@@ -6,7 +6,7 @@ steps:
   - step: the database and its shop run on the fast disks, and the tests avoid production
     expect:
       running: {db: n2, shop: n2, nightly: n3}
-      because: {db: "score 200 is higher"}
+      because: {db: "prefers n2 (+200, fast disk)"}
 
   - node-lost: n2
     expect:

@@ -17,4 +17,4 @@ steps:
     attribute: {node: s1, name: s1-eth2, value: down}
     expect:
       running: {samba: s2}
-      because: {vip_samba: "higher than -INFINITY on s1"}
+      because: {vip_samba: "s1-eth2 is 'down' on s1"}

@@ -21,7 +21,7 @@ steps:
     expect:
       running: {samba: s1}
       stopped: [httpd]
-      because: {httpd: no node is available}
+      because: {httpd: start-failure-is-fatal}
 
   - step: crm resource cleanup httpd s1
     cleanup: {resource: httpd, node: s1}

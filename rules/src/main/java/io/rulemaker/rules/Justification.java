@@ -9,12 +9,17 @@ import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
 import io.rulemaker.rules.fact.ResourceMeta;
+import io.rulemaker.rules.fact.ResourceParameter;
 import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -23,17 +28,69 @@ import java.util.regex.Pattern;
  * @param rule the name of the rule that drew the conclusion
  * @param file the file that contains the rule, such as {@code place/stickiness.drl}
  * @param facts the matched facts as plain sentences, such as {@code web runs on n1}
+ * @param values the part of {@code facts} that describes attributes, settings and events
  */
-public record Justification(String rule, String file, List<String> facts) {
+public record Justification(String rule, String file, List<String> facts, List<String> values) {
+  private static final int MAX_NEAR_MISSES = 3;
   private static final Pattern NON_WORD = Pattern.compile("\\W+");
 
-  /** Creates a justification from a rule, its file, and the facts that it matched. */
-  static Justification of(String rule, PolicySource source, List<Object> matched) {
+  /** Creates a justification from a rule, its file, the facts that it matched, and all facts. */
+  static Justification of(
+      String rule, PolicySource source, List<Object> matched, Supplier<List<Object>> all) {
     String[] after = source.text().split("rule\\s+\"" + Pattern.quote(rule) + "\"", 2);
     String text = after[after.length - 1].split("(?m)^rule\\b", 2)[0];
     List<String> words = List.of(NON_WORD.split(text));
-    return new Justification(
-        rule, source.file(), matched.stream().map(fact -> shown(fact, words)).distinct().toList());
+    Set<String> facts = new LinkedHashSet<>();
+    Set<String> values = new LinkedHashSet<>();
+    for (Object fact : matched) {
+      facts.add(shown(fact, words));
+      if (!(fact instanceof ClusterNode || fact instanceof ConfiguredResource)) {
+        values.add(shown(fact, words));
+      }
+    }
+    for (Negation negation : all == null ? List.<Negation>of() : Negation.in(text, matched)) {
+      // A condition on a parameter may contain a password.
+      if (!negation.type().equals("ResourceParameter")) {
+        List<String> actual = nearMisses(negation, all.get(), words);
+        facts.add(negation + (actual.isEmpty() ? "" : ": " + String.join(", ", actual)));
+        values.addAll(actual);
+      }
+    }
+    facts.removeIf(fact -> fact.matches("(node|resource) \\S+ exists"));
+    return new Justification(rule, source.file(), List.copyOf(facts), List.copyOf(values));
+  }
+
+  /** Describes the facts about the same object as a negation, which fail its other constraints. */
+  private static List<String> nearMisses(Negation negation, List<Object> all, List<String> words) {
+    Map<String, String> keys = negation.keys();
+    if (negation.type().equals("Running")) {
+      return List.of(); // These facts change during placement.
+    }
+    List<String> found =
+        all.stream()
+            .filter(fact -> fact.getClass().getSimpleName().equals(negation.type()))
+            .filter(
+                fact ->
+                    keys.keySet().stream().allMatch(key -> keys.get(key).equals(field(fact, key))))
+            .map(fact -> shown(fact, words))
+            .sorted()
+            .limit(MAX_NEAR_MISSES)
+            .toList();
+    String owner = keys.getOrDefault("node", keys.get("resource"));
+    return found.isEmpty() && owner != null && keys.containsKey("name")
+        ? List.of(keys.get("name") + " is not set on " + owner)
+        : found;
+  }
+
+  /** Returns a field of a fact; null if there is no such field, or if it may be a password. */
+  static Object field(Object fact, String name) {
+    for (RecordComponent component : fact.getClass().getRecordComponents()) {
+      if (component.getName().equals(name)
+          && !(fact instanceof ResourceParameter && name.equals("value"))) {
+        return value(component, fact);
+      }
+    }
+    return null;
   }
 
   private static String shown(Object fact, List<String> words) {
@@ -43,7 +100,9 @@ public record Justification(String rule, String file, List<String> facts) {
       state = it.lost() ? "was lost" : it.failed() ? "has failed" : state;
       return "%s %s on %s".formatted(it.resource(), state, it.node());
     } else if (fact instanceof NodeAttribute it) {
-      return "%s is '%s' on %s".formatted(it.name(), it.value(), it.node());
+      return "%s has %s=%s".formatted(it.node(), it.name(), it.value());
+    } else if (fact instanceof ResourceParameter it) {
+      return "%s has the parameter %s".formatted(it.resource(), it.name());
     } else if (fact instanceof ResourceMeta it) {
       return "%s has %s=%s".formatted(it.resource(), it.name(), it.value());
     } else if (fact instanceof ClusterOption it) {

@@ -237,8 +237,10 @@ public final class PolicySet {
    *
    * @param conclusions the result of an evaluation of these policies
    * @param conclusion one of these conclusions, compared by identity
+   * @param facts supplies the facts that explain {@code not} conditions; null to omit those
    */
-  public Optional<Justification> justify(Conclusions conclusions, Object conclusion) {
+  public Optional<Justification> justify(
+      Conclusions conclusions, Object conclusion, Supplier<List<Object>> facts) {
     Derivation rule = conclusions.derivationOf(conclusion);
     if (rule == null) {
       return Optional.empty();
@@ -247,7 +249,9 @@ public final class PolicySet {
             user == null ? Stream.empty() : user.sources().stream(), BuiltInTexts.sources())
         .filter(source -> BuiltInTexts.has(source, rule))
         .findFirst()
-        .map(source -> Justification.of(rule.rule(), source, conclusions.matchedFor(conclusion)));
+        .map(
+            source ->
+                Justification.of(rule.rule(), source, conclusions.matchedFor(conclusion), facts));
   }
 
   /**

@@ -27,8 +27,9 @@ class JustificationTest {
             new Justification(
                 "a resource active in one place prefers to stay there",
                 "place/stickiness.drl",
-                List.of("resource web is managed and has stickiness 7", "web runs on n1"))),
-        PolicySet.builtIn().justify(conclusions, conclusions.of(Stickiness.class).get(0)));
+                List.of("resource web is managed and has stickiness 7", "web runs on n1"),
+                List.of("web runs on n1"))),
+        PolicySet.builtIn().justify(conclusions, conclusions.of(Stickiness.class).get(0), null));
   }
 
   @Test
@@ -46,7 +47,9 @@ class JustificationTest {
         PolicySet.builtIn().with(UserPolicies.compile(List.of(new PolicySource("mine.drl", text))));
     Conclusions conclusions = policies.deriveUser(WEB);
     assertEquals(
-        Optional.of(new Justification("follows", "mine.drl", List.of("web runs on n1"))),
-        policies.justify(conclusions, conclusions.of(LocationScore.class).get(0)));
+        Optional.of(
+            new Justification(
+                "follows", "mine.drl", List.of("web runs on n1"), List.of("web runs on n1"))),
+        policies.justify(conclusions, conclusions.of(LocationScore.class).get(0), null));
   }
 }

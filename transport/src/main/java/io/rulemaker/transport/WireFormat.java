@@ -23,6 +23,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
@@ -57,6 +58,7 @@ public final class WireFormat {
           Recording.class,
           Incidents.class,
           IncidentExport.class,
+          RecentCauses.class,
           ResilienceSummary.class);
 
   static final Map<String, Class<? extends Message>> TYPES = types();

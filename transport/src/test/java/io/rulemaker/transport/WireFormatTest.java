@@ -25,9 +25,12 @@ import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Cause;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.SurvivalVerdict;
@@ -157,6 +160,18 @@ class WireFormatTest {
         new Reply.Analyzed(INCIDENTS),
         new IncidentExport(Map.of("scenario.yaml", "title: n1 was lost")),
         FINDINGS.survival(),
+        RecentCauses.NONE.and(
+            new RecentCauses.Explained(
+                5,
+                7,
+                List.of(
+                    Cause.of(
+                        "web",
+                        Cause.DOWN,
+                        List.of(
+                            Factor.of(Factor.Type.RULE, "web", "banned")
+                                .with(List.of("web1"), List.of("web1 has disk=slow"))),
+                        List.of())))),
         new Reply.Versions(
             List.of(
                 new Reply.StoredVersion(
@@ -294,7 +309,8 @@ class WireFormatTest {
                       List.of(),
                       List.of(),
                       null,
-                      "a second link"))));
+                      "a second link",
+                      List.of()))));
 
   private static Element cib() {
     Element cib = new Element("cib").set("epoch", "5");

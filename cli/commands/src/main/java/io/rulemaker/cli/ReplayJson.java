@@ -1,8 +1,8 @@
 package io.rulemaker.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.replay.CompletedAction;
@@ -50,8 +50,7 @@ class ReplayJson implements ReplayListener {
   }
 
   @Override
-  public void decided(
-      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
+  public void decided(long timeMs, String partition, Effect.Decided decided, List<Cause> why) {
     ObjectNode entry = entry(timeMs, "decision").put("transition", decided.transition());
     if (!partition.isEmpty()) {
       entry.put("partition", partition);

@@ -1,10 +1,10 @@
 package io.rulemaker.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
@@ -57,8 +57,7 @@ final class ReplayTimeline extends ReplayJson {
   }
 
   @Override
-  public void decided(
-      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
+  public void decided(long timeMs, String partition, Effect.Decided decided, List<Cause> why) {
     super.decided(timeMs, partition, decided, why);
     String causes =
         (partition.isEmpty() ? "" : partition + ": ") + String.join("; ", decided.causes());

@@ -77,6 +77,7 @@ final class SurviveCommand implements Callable<Integer> {
     lines.add("");
     lines.add(forecast.failure());
     describe(lines, "stops", forecast.stopped());
+    forecast.causes().forEach(cause -> lines.add("    " + cause.sentence()));
     describe(lines, "cannot be fenced", forecast.unfenceable());
     describe(lines, "risk of split brain or concurrent mounts", forecast.multipleActive());
     describe(lines, "also restarts", forecast.restarted());

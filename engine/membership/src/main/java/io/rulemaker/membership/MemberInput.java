@@ -2,7 +2,6 @@ package io.rulemaker.membership;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
-import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Message;
@@ -83,8 +82,8 @@ public sealed interface MemberInput {
   /** The response to {@link MemberOutput.CheckPolicies}; the problem is null if there is none. */
   record PoliciesChecked(long requestId, String problem) implements MemberInput {}
 
-  /** The predicted impact of each failure, computed from a {@link MemberOutput.SaveInput}. */
-  record SurvivalFound(AnalysisResult survival) implements MemberInput {}
+  /** The result of a background analysis of a {@link MemberOutput.SaveInput}. */
+  record Analyzed(Reply.Findings findings) implements MemberInput {}
 
   /**
    * An earlier service instance started resources on this node, and did not stop them. This input

@@ -46,6 +46,11 @@ public interface Participant {
   /** Returns whether this node is a leader that is connected to the message bus. */
   boolean leads();
 
+  /** Returns the results of the leader's background analyses, as far as this node has them. */
+  default Reply.Findings findings() {
+    return Reply.Findings.NONE;
+  }
+
   /**
    * Returns whether this node is the leader and has had quorum at some point in its term. Only such
    * a leader may tell the message bus to reject other leaders. Otherwise the leader of a minority

@@ -185,7 +185,7 @@ public sealed interface Reply extends Message {
           bare,
           links,
           policies,
-          new Findings(null, /* withheld= */ true),
+          new Findings(null, null, /* withheld= */ true),
           voting,
           nearMisses);
     }
@@ -220,13 +220,22 @@ public sealed interface Reply extends Message {
    * The results of the analyses that the leader runs in the background.
    *
    * @param survival the predicted impact of each failure; null if unknown or withheld
+   * @param causes the causes of the latest decisions; null if unknown or withheld
    * @param withheld whether the client may not read the results
    */
-  record Findings(AnalysisResult survival, boolean withheld) {
+  record Findings(AnalysisResult survival, AnalysisResult causes, boolean withheld) {
     public static final Findings NONE = new Findings(null);
 
     public Findings(AnalysisResult survival) {
-      this(survival, false);
+      this(survival, null, false);
+    }
+
+    /** Returns a copy with the results that an update contains. */
+    public Findings updatedBy(Findings update) {
+      return new Findings(
+          update.survival == null ? survival : update.survival,
+          update.causes == null ? causes : update.causes,
+          withheld);
     }
   }
 

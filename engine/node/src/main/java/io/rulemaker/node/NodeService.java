@@ -175,7 +175,7 @@ public final class NodeService {
             current::integrations,
             loop::leads,
             loop,
-            decisions.reasons(),
+            decisions.causes()::of,
             ThreadPriority::setCompute);
     this.alerts = new AlertRunner(current::alerts, Version.number());
     this.timeline =
@@ -183,6 +183,7 @@ public final class NodeService {
             config.data().resolve("incidents"),
             config.lossDetectionMs(),
             loop,
+            loop::causes,
             clocks.wall(),
             decisions::userPolicies,
             new EventDispatcher(integrations, alerts, loop::leads));

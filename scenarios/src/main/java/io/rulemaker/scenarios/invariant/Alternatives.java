@@ -1,8 +1,6 @@
 package io.rulemaker.scenarios.invariant;
 
 import io.rulemaker.analysis.explain.Explainer;
-import io.rulemaker.analysis.explain.PlacementReasons;
-import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
@@ -10,21 +8,16 @@ import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.place.ScoreListener;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Predicts which services would run if the cluster were in a different situation. Services are
@@ -90,32 +83,12 @@ record Alternatives(Cluster observed, long now) {
     }
   }
 
-  /** Returns the custom rules that keep a primitive down, or else the scheduler's reason. */
+  /** Returns why a primitive is down. */
   String explain(String primitive) {
-    Scheduler scheduler = new Scheduler(observed.policies);
-    PlacementReasons reasons = new PlacementReasons();
-    Cluster cluster = scheduler.observe(new ClusterSnapshot(observed.cib, now), reasons);
-    Decision decision = scheduler.decide(cluster, ScoreListener.NONE);
-    Set<String> rules = new TreeSet<>();
-    String reason = "";
-    Explainer explainer = new Explainer(decision, reasons);
-    for (Primitive instance : cluster.primitives()) {
-      if (ActualState.isInstanceOfResource(primitive, instance.id)) {
-        reason = explainer.resource(instance).decision();
-        addCustomRules(explainer.resource(instance.top()), rules);
-      }
-    }
-    return rules.isEmpty() ? reason : String.join("; ", rules);
-  }
-
-  private void addCustomRules(ResourceExplanation explanation, Set<String> rules) {
-    Set<Derivation> custom = observed.policies.user().orElseThrow().rules();
-    explanation.nodes().stream()
-        .filter(node -> node.obstacle().isEmpty())
-        .flatMap(node -> node.contributions().stream())
-        .filter(each -> each.score() < 0)
-        .filter(each -> custom.stream().anyMatch(rule -> each.source().contains(rule.rule())))
-        .forEach(each -> rules.add(each.source()));
-    explanation.parts().forEach(part -> addCustomRules(part, rules));
+    Explainer explainer = Explainer.of(observed.cib, observed.policies, now);
+    return explainer.outageCauses(List.of(primitive, ServiceLocations.promoted(primitive))).stream()
+        .map(Cause::because)
+        .findFirst()
+        .orElse("its start is pending");
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Expectation.Because;
@@ -209,11 +209,12 @@ record ExpectationChecker(
 
   private Check because(Because e) {
     List<String> explanations = new ArrayList<>();
-    for (ExplainedEffect why : log.reasons()) {
+    for (Cause why : log.reasons()) {
       boolean concerned =
           why.subject().equals(e.subject())
               || primitives(e.subject()).stream()
-                  .anyMatch(p -> ActualState.isInstanceOfResource(p, why.subject()));
+                  .anyMatch(
+                      p -> ActualState.isInstanceOfResource(p, why.subject().split(" ", 2)[0]));
       if (concerned) {
         explanations.add(why.what() + ": " + why.because());
       }

@@ -1,8 +1,8 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
@@ -50,8 +50,7 @@ public interface ReplayListener {
    *
    * @param partition names the deciding leader and its members; empty if the network is intact
    */
-  default void decided(
-      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {}
+  default void decided(long timeMs, String partition, Effect.Decided decided, List<Cause> why) {}
 
   /** Called with the nodes that cannot reach a majority of the running nodes, when those change. */
   default void isolated(long timeMs, List<String> nodes) {}

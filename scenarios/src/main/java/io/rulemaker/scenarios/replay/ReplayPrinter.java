@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
@@ -10,9 +10,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +28,7 @@ public final class ReplayPrinter implements ReplayListener {
 
   private final Consumer<String> lines;
   private final Map<String, String> shown = new HashMap<>();
+  private List<String> outages = List.of();
   private int decisions;
 
   /** The date and time at which the scenario starts; null if it does not specify one. */
@@ -46,6 +49,7 @@ public final class ReplayPrinter implements ReplayListener {
   @Override
   public void begins(Scenario scenario) {
     shown.clear();
+    outages = List.of();
     decisions = 0;
     start = scenario.start();
     indent = " ".repeat(time(0).length() + 2);
@@ -66,8 +70,12 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   @Override
-  public void decided(
-      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
+  public void decided(long timeMs, String partition, Effect.Decided decided, List<Cause> all) {
+    // An outage is printed only when its cause is new, and no action has the same cause.
+    Set<String> known = new HashSet<>(outages);
+    List<Cause> why =
+        all.stream().filter(each -> known.add(each.sentence()) || !each.down()).toList();
+    outages = all.stream().filter(Cause::down).map(Cause::sentence).toList();
     decisions++;
     boolean idle = why.isEmpty() && decided.actions() == 0;
     String where = partition.isEmpty() ? "" : "in " + partition + ", ";
@@ -80,7 +88,7 @@ public final class ReplayPrinter implements ReplayListener {
     idleCauses = idle ? causes : null;
     int subjects = why.stream().mapToInt(w -> w.subject().length()).max().orElse(0);
     int whats = why.stream().mapToInt(w -> w.what().length()).max().orElse(0);
-    for (ExplainedEffect reason : why) {
+    for (Cause reason : why) {
       String line = pad(reason.subject(), subjects) + "  " + pad(reason.what(), whats);
       continuation(reason.because().isEmpty() ? line : line + "  " + reason.because());
     }

@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -41,7 +41,7 @@ final class ReplayWatcher implements Watcher {
   private final Map<String, ClusterSnapshot> inputs = new HashMap<>();
 
   private List<String> isolated = List.of();
-  private List<ExplainedEffect> reasons = List.of();
+  private List<Cause> reasons = List.of();
   private int decisions;
   private int actions;
 

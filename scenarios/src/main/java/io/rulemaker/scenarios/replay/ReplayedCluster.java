@@ -1,15 +1,16 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.PlacementReasons;
 import io.rulemaker.analysis.guard.OscillationDetector;
+import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
@@ -66,7 +67,7 @@ final class ReplayedCluster {
 
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
-  private final Map<TransitionGraph, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
+  private final Map<TransitionGraph, List<Cause>> reasons = new IdentityHashMap<>();
 
   /** The unmanaged instances on each node, as of the last decision that saw it shutting down. */
   private final Map<String, Set<String>> unmanagedAtShutdown = new HashMap<>();
@@ -155,7 +156,7 @@ final class ReplayedCluster {
     Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
     detector.check(snapshot, decision);
     firedRules.addAll(decision.cluster().userConclusions.rules());
-    reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
+    reasons.put(decision.graph(), ServiceLocations.causes(new Explainer(decision, recording)));
     for (Node node : decision.cluster().nodes) {
       if (node.online() && node.shuttingDown()) {
         unmanagedAtShutdown.put(node.name, unmanagedOn(node, decision));
@@ -178,7 +179,7 @@ final class ReplayedCluster {
   }
 
   /** Returns the reasons for a decision. */
-  List<ExplainedEffect> reasonsOf(TransitionPlan decision) {
+  List<Cause> reasonsOf(TransitionPlan decision) {
     decisions++;
     return reasons.remove(decision.graph());
   }

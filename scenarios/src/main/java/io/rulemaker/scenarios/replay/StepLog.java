@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
@@ -9,6 +8,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Cause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 /** Collects the completed actions and the decisions' causes and reasons in a scenario step. */
 final class StepLog {
   private final List<CompletedAction> actions = new ArrayList<>();
-  private final List<ExplainedEffect> reasons = new ArrayList<>();
+  private final List<Cause> reasons = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
 
   /** For each running action, by task, resource and node: the size of the log when it began. */
@@ -68,7 +68,7 @@ final class StepLog {
     return actions;
   }
 
-  List<ExplainedEffect> reasons() {
+  List<Cause> reasons() {
     return reasons;
   }
 
@@ -77,7 +77,7 @@ final class StepLog {
     return causes;
   }
 
-  void decided(Effect.Decided decided, List<ExplainedEffect> why) {
+  void decided(Effect.Decided decided, List<Cause> why) {
     causes.addAll(decided.causes());
     reasons.addAll(why);
   }

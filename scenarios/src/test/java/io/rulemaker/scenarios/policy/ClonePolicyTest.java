@@ -112,6 +112,6 @@ class ClonePolicyTest {
             """,
         rule("NodeAttribute( $n : node, name == \"fast\" )", conclusion),
         "attribute: {node: n3, name: fast, value: 1}, expect: {promoted: {db: n3},"
-            + " because: {db: 'on n1, mainly because of rule \"r\"', vip: %s}}".formatted(RULE));
+            + " because: {db: ') by rule \"r\"', vip: %s}}".formatted(RULE));
   }
 }

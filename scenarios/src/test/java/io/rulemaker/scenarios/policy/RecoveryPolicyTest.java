@@ -89,7 +89,7 @@ class RecoveryPolicyTest {
             "NodeAttribute( $n : node, name == \"load\" )",
             "LocationScore( \"web\", $n, 50, \"\" )"),
         UNRELATED_CHANGE
-            + ", expect: {running: {shop: n3}, because: {web: 'decided by rule \"r\"',"
-            + " ip: 'because of group shop and web''s score from rule \"r\"'}}");
+            + ", expect: {running: {shop: n3}, because: {web: 'prefers n3 (+50, policy) by rule \"r\"',"
+            + " ip: 'follows web, which prefers n3 (+50, policy) by rule \"r\"'}}");
   }
 }

@@ -179,7 +179,7 @@ class ReplayTest {
             "Step 1: power fails",
             "n1 lost power",
             "triggered by: n1 was lost; n2 became the leader",
-            "db  Start ( n2 )  chose n2: n1 is offline",
+            "db  Start ( n2 )  n1 is offline",
             "start db on n2: OK",
             "now             db: n2",
             "as expected     db runs on n2",

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
@@ -53,6 +55,9 @@ class ExplainedClustersTest {
       SchemaUpgrade.upgrade(cib, line -> {});
       Simulated simulated = Simulated.of(cib.copy(), each.time());
       Explainer explainer = Explainer.of(cib, PolicySet.builtIn(), simulated.now);
+      ServiceLocations.causes(explainer)
+          .forEach(cause -> assertFalse(cause.because().isEmpty(), each.name() + ": " + cause));
+      explainer.decision().cluster().resources.forEach(explainer::resource);
       FenceDeviceCoverage reach = new FenceDeviceCoverage(explainer.decision().cluster());
       Set<String> fencedGuests = new TreeSet<>();
       boolean unfenced = false;

@@ -138,6 +138,15 @@ public final class IncidentCommand extends ClusterQueryCommand {
       String delay = seconds(decision.atMs() - incident.fromMs());
       session.line("  decision after " + delay + " (" + decision.text() + "):");
       decision.details().forEach(line -> session.line("    " + line));
+      decision.causes().stream()
+          .filter(
+              cause ->
+                  !cause.down()
+                      || incident.outages().stream()
+                          .anyMatch(each -> each.service().equals(cause.subject())))
+          .map(cause -> "    cause for " + cause.sentence())
+          .distinct()
+          .forEach(session::line);
     }
     if (!incident.longestStep().isEmpty()) {
       session.line("  longest step: " + incident.longestStep());

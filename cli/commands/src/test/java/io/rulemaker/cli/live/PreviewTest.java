@@ -33,7 +33,7 @@ class PreviewTest extends LiveConnectionTest {
     String[] change = {"resource", "start", "new", "--dry-run"};
     ok(ONLY_ON_N1);
     assertTrue(startsOnN1(ok(change)), output);
-    assertTrue(output.contains("mainly because of 'l'"), output);
+    assertTrue(output.contains("constraint l)"), output);
     cluster.policies = List.of(NEVER_ON_N1);
     assertFalse(startsOnN1(ok(change)), output);
   }

@@ -92,7 +92,9 @@ record ActionExplainer(Cluster cluster, PlacementReasons recording, TransitionOu
       return "blocked";
     }
     // The action is skipped if its resource is unmanaged or required fencing is impossible.
-    return action.resource instanceof Primitive && !outcome.has(action) ? "not executed" : "done";
+    return action.resource instanceof Primitive && !outcome.has(action)
+        ? "not executed"
+        : "planned";
   }
 
   private List<String> reasons(Action action) {

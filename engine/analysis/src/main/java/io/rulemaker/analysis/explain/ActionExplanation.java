@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param resource empty for node-level actions
  * @param node empty if the action has no node
- * @param fate {@code done}, {@code blocked}, {@code not executed} or {@code not needed}
+ * @param fate {@code planned}, {@code blocked}, {@code not executed} or {@code not needed}
  * @param why the reasons, the most direct first
  * @param waitsFor keys (with nodes) of the actions that must come first
  * @param holdsUp keys (with nodes) of the actions that wait for this action

@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.config.Lifetime;
@@ -35,32 +36,40 @@ record BanExplainer(Cluster cluster) {
    * @param source the origin of the ban: a constraint, a policy, or a name such as {@code
    *     __fail_limit__}
    */
-  String sentence(Resource resource, Node node, String source) {
+  Factor factor(Resource resource, Node node, String source) {
+    return new FiredRules(cluster)
+        .factor(resource, node, source, -Score.INFINITY, sentence(resource, node, source));
+  }
+
+  private String sentence(Resource resource, Node node, String source) {
     String hint = hint(resource, source);
-    if (source.equals(NodeBan.FAIL_LIMIT)) {
-      return failures(resource, node);
+    if (source.endsWith(NodeBan.FAIL_LIMIT)) {
+      return failures(resource, node)
+          + (ScoreSources.isRule(source) ? ", by " + ScoreSources.name(source) : "");
+    }
+    if (ScoreSources.isRule(source)) {
+      return "it is banned by " + source;
     }
     if (source.equals(ScoreSources.NO_CAPACITY)) {
       return describeMissingCapacity(resource, node);
     }
     String meaning = ScoreSources.meaning(source);
     if (ScoreSources.isInternal(source)) {
-      return (meaning.matches("(its|the|no) .*") ? "" : resource.id + " ")
+      return (meaning.matches("(its|the|no|another) .*") ? "" : resource.id + " ")
           + meaning
           + lastFailure(resource, node)
           + hint;
     }
     FiredRules rules = new FiredRules(cluster);
-    if (!ScoreSources.isRule(source) && !rules.isConstraint(source)) {
+    if (!rules.isConstraint(source)) {
       String rule =
           rules.findScoreRule(resource, node, source).map(Justification::rule).orElse(source);
       return rule + hint;
     }
-    String text = meaning.equals("constraint") ? describeLifetime(source) : ", " + meaning;
     return "it is banned by '"
-        + ScoreSources.name(source)
+        + source
         + "'"
-        + text
+        + describeLifetime(source)
         + new LocationRuleExplainer(cluster, resource, node).because(source)
         + hint;
   }
@@ -81,17 +90,22 @@ record BanExplainer(Cluster cluster) {
     if (failures.count() == 0) {
       return resource.id + " reached its migration-threshold on this node";
     }
-    String threshold = failed.config.meta("migration-threshold");
     String count =
-        failures.count() >= Score.INFINITY
-            ? "INFINITY, as after a failed start"
-            : failures.count() + (threshold == null ? "" : ", threshold " + threshold);
-    return "%s reached its migration-threshold on this node (fail count %s)%s%s"
+        failures.count()
+            + ", threshold "
+            + cluster.policyThresholds.getOrDefault(failed, failed.config.migrationThreshold());
+    if (failures.count() >= Score.INFINITY) {
+      boolean fatal =
+          cluster.options().startFailureIsFatal
+              && !lastFailure(failed, node).startsWith("; its stop");
+      count = "INFINITY" + (fatal ? ", because start-failure-is-fatal=true" : "");
+    }
+    return "%s reached its migration-threshold on this node (fail count %s): it failed too often%s%s"
         .formatted(failed.id, count, lastFailure(failed, node), expiry(failed, failures));
   }
 
   /** Describes a failed operation of a resource on a node, prefixed with "; "; empty if none. */
-  private String lastFailure(Resource resource, Node node) {
+  String lastFailure(Resource resource, Node node) {
     String id = InstanceIds.stripInstanceNumber(resource.id);
     return cluster.failedOperations.stream()
         .filter(failed -> failed.node().equals(node.name))

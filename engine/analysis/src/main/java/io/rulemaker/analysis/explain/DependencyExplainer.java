@@ -1,6 +1,9 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.report.Factor;
+import io.rulemaker.controller.report.Factor.Impact;
+import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Finds the actions and conditions that an action waits for. */
 record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
+  /** Of a chain of waiting resources, only the last step is reported. */
+  private static final String WAITS = "it waits for ";
+
   private static final int BLOCKING = Kind.BLOCK | Kind.REMOTE_PROBE | Kind.MIN | Kind.NEED;
 
   private static final Pattern FINISHED = Pattern.compile("_(running|promoted|demoted|stopped)_0$");
@@ -25,10 +31,10 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   /**
    * Returns the causes that block an action; empty if the action runs.
    *
-   * @param whyStopped explains why a resource is assigned to no node; empty if it is assigned
+   * @param whyStopped explains why an action's resource gets no node or role; empty if it does
    */
-  List<String> blockingCauses(Action action, Function<Resource, List<String>> whyStopped) {
-    Set<String> found = new LinkedHashSet<>();
+  List<Factor> blockingCauses(Action action, Function<Action, List<Factor>> whyStopped) {
+    Set<Factor> found = new LinkedHashSet<>();
     if (!outcome.has(action)) {
       follow(action, new HashSet<>(), whyStopped, found);
     }
@@ -38,8 +44,8 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   private void follow(
       Action action,
       Set<Action> visited,
-      Function<Resource, List<String>> whyStopped,
-      Set<String> found) {
+      Function<Action, List<Factor>> whyStopped,
+      Set<Factor> found) {
     if (!visited.add(action)) {
       return;
     }
@@ -52,7 +58,7 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
                   && ((input.kinds() & BLOCKING) != 0
                       || isNamedAsUnrunnable(other, action.reason()));
       if (awaited && !outcome.has(other)) {
-        List<String> causes = causes(action.resource, other, whyStopped);
+        List<Factor> causes = causes(action.resource, other, whyStopped);
         found.addAll(causes);
         if (causes.isEmpty()) {
           follow(other, visited, whyStopped, found);
@@ -76,24 +82,39 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
    * Explains why {@code other} does not run, in sentences about the resource that is waiting for
    * it. Returns an empty list if the cause lies among the predecessors of {@code other}.
    */
-  private List<String> causes(
-      Resource waiting, Action other, Function<Resource, List<String>> whyStopped) {
+  private List<Factor> causes(
+      Resource waiting, Action other, Function<Action, List<Factor>> whyStopped) {
     if (outcome.isUnreachableFencing(other)) {
       return List.of(
-          "it waits for the fencing of %s, but no fence device can fence that node: %s"
-              .formatted(other.node().name, outcome.remedy(other.node())));
+          Factor.of(
+              Type.CONDITION,
+              "",
+              "it waits for the fencing of %s, but no fence device can fence that node: %s"
+                  .formatted(other.node().name, outcome.remedy(other.node()))));
     }
     Resource resource = other.resource;
     if (resource == null || resource == waiting || resource.isAncestorOf(waiting)) {
       return List.of();
     }
-    String prefix = "it waits for " + resource.id + " to " + other.operation() + "; ";
+    String verb =
+        other
+            .operation()
+            .replace("running", "start")
+            .replace("stopped", "stop")
+            .replace("moted", "mote");
+    String prefix = WAITS + resource.id + " to " + verb + "; ";
     List<Condition> obstacles = ConditionExplainer.obstacles(cluster, resource);
-    List<String> causes =
+    List<Factor> causes =
         obstacles.isEmpty()
-            ? whyStopped.apply(resource)
-            : List.of(obstacles.get(0).sentence(resource.id));
-    return causes.stream().map(cause -> prefix + cause).toList();
+            ? whyStopped.apply(other)
+            : List.of(obstacles.get(0).factor(resource.id));
+    return causes.stream()
+        .map(
+            cause ->
+                cause
+                    .withText((cause.text().startsWith(WAITS) ? "" : prefix) + cause.text())
+                    .withImpact(Impact.OTHER))
+        .toList();
   }
 
   /** Returns the nodes that must be fenced before an action runs. */

@@ -4,6 +4,9 @@ import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.report.Cause;
+import io.rulemaker.controller.report.Factor;
+import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Justification;
@@ -15,7 +18,6 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
@@ -23,10 +25,10 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.OutOfService;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explains a decision, using the decision itself and its recorded placement reasons. */
@@ -36,6 +38,7 @@ public final class Explainer {
   private final Decision decision;
   private final FiredRules rules;
   private TransitionOutcome outcome;
+  private CauseFinder causes;
 
   /** Creates an explainer for a decision and the placement reasons recorded while it was made. */
   public Explainer(Decision decision, PlacementReasons recording) {
@@ -62,11 +65,62 @@ public final class Explainer {
     return ResourceNames.target(cluster, id);
   }
 
-  /** Returns a sentence for each effect of the decision that has a reason to report. */
-  public List<String> describeEffects() {
-    return ExplainedEffect.of(decision, this).stream()
-        .flatMap(effect -> effect.sentence().stream())
+  /** Returns the cause of each action in the transition summary, in the same order. */
+  public List<Cause> actionCauses() {
+    return Stream.concat(
+            decision.summary().fencings().stream().map(each -> causes().of(each)),
+            decision.summary().rows().stream().map(each -> causes().of(each)))
         .toList();
+  }
+
+  /**
+   * Returns a cause for each of the given services that is down after the transition. A promoted
+   * role, {@code NAME (promoted)}, is omitted if no instance runs.
+   */
+  public List<Cause> outageCauses(Collection<String> services) {
+    List<Cause> outages = new ArrayList<>();
+    for (String service : services) {
+      String id = service.split(" ", 2)[0];
+      causes()
+          .ofOutage(service, ResourceNames.resolve(cluster, id), !id.equals(service))
+          .ifPresent(outages::add);
+    }
+    return outages;
+  }
+
+  private CauseFinder causes() {
+    if (causes == null) {
+      causes = new CauseFinder(cluster, recording, outcome());
+    }
+    return causes;
+  }
+
+  /** Returns the member whose scores place a group, or else the resource itself. */
+  private static Resource placedBy(Resource resource) {
+    return resource instanceof Group group && group.colocated() && !group.members.isEmpty()
+        ? group.members.get(0)
+        : resource;
+  }
+
+  private Cause cause(Resource resource) {
+    if (resource.primitives().isEmpty()) {
+      return Cause.of(
+          resource.id,
+          Cause.DOWN,
+          List.of(Factor.of(Type.CONDITION, resource.id, "it has no members or instances")),
+          List.of());
+    }
+    Cause placement = causes().ofPlacement(resource);
+    return decision.summary().rows().stream()
+        .filter(row -> row.resource() == resource)
+        .findFirst()
+        .map(causes()::of)
+        .map(
+            action ->
+                action.target().isEmpty()
+                    ? Cause.of(resource.id, action.what(), action.origin(), placement.target())
+                    : action)
+        .orElse(placement);
   }
 
   /** Explains why a resource runs, or will run, on its nodes. */
@@ -77,7 +131,8 @@ public final class Explainer {
   private ResourceExplanation resource(Resource resource, boolean asked) {
     Reason.Choice choice = recording.last(resource, Reason.Choice.class);
     List<String> holders = describeHolders(resource);
-    String obstacle = obstacle(resource, choice, asked);
+    Cause cause = cause(placedBy(resource));
+    String obstacle = obstacle(resource, choice, asked, cause);
     return new ResourceExplanation(
         resource.id,
         resource.config.agent().toString(),
@@ -85,10 +140,11 @@ public final class Explainer {
             ? "in an unknown state"
             : PlacementText.text(resource, PlacementText.now(resource)),
         PlacementText.text(resource, outcome().of(resource)),
-        obstacle.isEmpty() ? describeChoice(resource, choice) : obstacle,
+        obstacle.isEmpty() ? cause.because() : obstacle,
+        cause,
         !obstacle.isEmpty(),
         Stream.concat(holders.stream(), notes(resource, asked).stream()).toList(),
-        nodes(resource),
+        nodes(placedBy(resource)),
         actions().of(resource),
         resource.children().stream().map(child -> resource(child, false)).toList());
   }
@@ -115,16 +171,6 @@ public final class Explainer {
     return placements().of(resource, node);
   }
 
-  /** Returns the custom rules that decide the actions of a resource. */
-  List<String> responsibleRules(Resource resource) {
-    return new ResponsibleRules(cluster, recording, outcome()).of(resource);
-  }
-
-  /** Returns the custom rules that request the fencing of a node. */
-  List<String> responsibleRules(Node node) {
-    return new ResponsibleRules(cluster, recording, outcome()).of(node);
-  }
-
   /** Explains the restarts that a configuration change could avoid; empty if there are none. */
   public List<String> describeAvoidableRestarts(Resource resource) {
     return new RestartExplainer(outcome()).describeAvoidableRestarts(resource);
@@ -137,7 +183,7 @@ public final class Explainer {
    * @param asked true if the user asked about this resource; false for a child of the requested
    *     resource, in which case the remedy is omitted
    */
-  private String obstacle(Resource resource, Reason.Choice choice, boolean asked) {
+  private String obstacle(Resource resource, Reason.Choice choice, boolean asked, Cause cause) {
     boolean nowhere = choice == null ? resource.isCollective() : choice.node() == null;
     if (!nowhere || !outcome().of(resource).isEmpty()) {
       return "";
@@ -155,120 +201,8 @@ public final class Explainer {
       return "it is " + conditions.get(0).text();
     }
     return resource.isCollective()
-        ? placements().everywhere(resource, cluster.nodes).stream()
-            .findFirst()
-            .orElse(describeUnavailableNodes())
+        ? (cause.because().matches("(?s)(cannot|follows|avoids) .*") ? "it " : "") + cause.because()
         : "";
-  }
-
-  /** Describes why each node is unavailable; empty if any node is available. */
-  private String describeUnavailableNodes() {
-    return cluster.nodes.stream().anyMatch(Node::available)
-        ? ""
-        : cluster.nodes.stream()
-            .map(node -> node.name + " is " + ConditionExplainer.nodeObstacle(node))
-            .collect(Collectors.joining(", "));
-  }
-
-  /** Describes what decided the node and the role, and whether the start is blocked. */
-  private String describeChoice(Resource resource, Reason.Choice choice) {
-    String role = new RoleChangeExplainer(cluster, recording, outcome()).describe(resource);
-    if (!role.isEmpty()
-        && !resource.hasFailed()
-        && resource.seen.activeOn.contains(resource.placement.assigned())) {
-      return role;
-    }
-    if (role.isEmpty() && resource instanceof Group group && group.colocated()) {
-      Resource first = group.children().stream().findFirst().orElse(null);
-      Reason.Choice ofFirst = recording.last(first, Reason.Choice.class);
-      if (ofFirst != null) {
-        return "it follows its first member "
-            + first.id
-            + "; for that member, "
-            + describeChoice(first, ofFirst);
-      }
-    }
-    return new ChoiceExplainer(recording).sentence(resource, choice)
-        + describeMainContribution(resource, choice)
-        + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "")
-        + (role.isEmpty() ? "" : "; " + role);
-  }
-
-  /**
-   * Describes the source that favors the chosen node most over the runner-up. Returns an empty
-   * string if scores did not decide the choice.
-   */
-  private String describeMainContribution(Resource resource, Reason.Choice choice) {
-    if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
-      return "";
-    }
-    List<Contribution> chosen = contributions(resource, choice.node());
-    List<Contribution> other = contributions(resource, choice.runnerUp());
-    return Stream.concat(
-            chosen.stream().filter(each -> each.score() > 0),
-            other.stream().filter(each -> each.score() < 0))
-        .filter(each -> !ScoreSources.isOffset(each.source()))
-        .max(
-            Comparator.comparingLong(
-                each -> sum(chosen, each.source()) - sum(other, each.source())))
-        .map(
-            each ->
-                each.score() < 0 && ScoreSources.isInternal(each.source())
-                    ? ", mainly because " + describeBan(resource, choice.runnerUp(), each.source())
-                    : ", mainly because of "
-                        + describeSource(each)
-                        + describeDependentPreference(resource, choice, each))
-        .orElse("");
-  }
-
-  private static long sum(List<Contribution> contributions, String source) {
-    return contributions.stream()
-        .filter(each -> each.source().equals(source))
-        .mapToLong(Contribution::score)
-        .sum();
-  }
-
-  private String describeBan(Resource resource, Node node, String source) {
-    return new BanExplainer(cluster)
-        .sentence(resource, node, source)
-        .replace("this node", node.name);
-  }
-
-  /**
-   * Describes the origin of a contribution that a colocation passed on from a dependent resource:
-   * the dependent's own largest score. Returns an empty string for other contributions.
-   */
-  private String describeDependentPreference(
-      Resource resource, Reason.Choice choice, Contribution passedOn) {
-    Node node = passedOn.score() > 0 ? choice.node() : choice.runnerUp();
-    return recording.of(resource, Reason.Colocated.class).stream()
-        .filter(
-            each -> each.fromDependent() && ScoreSources.name(each.by()).equals(passedOn.source()))
-        .map(each -> each.by().dependent())
-        .findFirst()
-        .flatMap(
-            dependent ->
-                recording.of(dependent, Reason.Contribution.class).stream()
-                    .filter(own -> own.node() == node && !own.set())
-                    .filter(own -> !ScoreSources.isOffset(own.source()))
-                    .map(own -> contribution(dependent, own))
-                    .filter(own -> own != null && own.score() > 0 == passedOn.score() > 0)
-                    .max(Comparator.comparingInt(own -> Math.abs(own.score())))
-                    .map(
-                        own ->
-                            " and %s's score from %s".formatted(dependent.id, describeSource(own))))
-        .orElse("");
-  }
-
-  private String describeSource(Contribution contribution) {
-    String source = contribution.source();
-    if (source.endsWith(".drl") && !rules.isConstraint(source)) {
-      return new Derivation(source, contribution.text()).toString();
-    }
-    if (ScoreSources.isInternal(source) && contribution.score() < 0) {
-      return "a ban (" + contribution.text() + ")";
-    }
-    return ScoreSources.phrase(source);
   }
 
   /** Returns whether a resource will not be running on its chosen node after the transition. */

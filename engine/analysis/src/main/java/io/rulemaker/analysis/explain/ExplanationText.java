@@ -61,7 +61,7 @@ public final class ExplanationText {
 
   private static boolean restarts(ResourceExplanation e) {
     return e.parts().isEmpty()
-        ? e.actions().stream().anyMatch(a -> a.task().equals("start") && a.fate().equals("done"))
+        ? e.actions().stream().anyMatch(a -> a.task().equals("start") && a.fate().equals("planned"))
         : e.parts().stream().anyMatch(ExplanationText::restarts);
   }
 

@@ -2,6 +2,9 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.report.Factor;
+import io.rulemaker.controller.report.Factor.Impact;
+import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -12,55 +15,124 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ColocationLists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds why a resource will not run on a node, following its dependencies to the root cause. */
-record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+final class ObstacleFinder {
+
+  private final Cluster cluster;
+  private final PlacementReasons recording;
+  private final TransitionOutcome outcome;
+  private final ResponsibleRules rules;
+  private final PromotionExplainer promotions;
+
+  /** Whether to report only root causes, without the steps that lead to them. */
+  private final boolean rootsOnly;
+
+  /** The results of {@link #whyPlacedNowhere}, which would otherwise take exponential time. */
+  private final Map<Resource, List<Factor>> unplaced = new HashMap<>();
+
+  ObstacleFinder(
+      Cluster cluster, PlacementReasons recording, TransitionOutcome outcome, boolean rootsOnly) {
+    this.cluster = cluster;
+    this.recording = recording;
+    this.outcome = outcome;
+    this.rootsOnly = rootsOnly;
+    this.rules = new ResponsibleRules(cluster, outcome);
+    this.promotions = new PromotionExplainer(cluster, recording, outcome, rootsOnly);
+  }
 
   /** Returns the obstacles, strongest first; never empty. */
-  List<String> of(Resource resource, Node node) {
-    Set<String> obstacles = new LinkedHashSet<>();
+  List<Factor> of(Resource resource, Node node) {
+    Set<Factor> obstacles = new LinkedHashSet<>();
     collect(resource, node, new HashSet<>(), obstacles);
     if (obstacles.isEmpty()) {
-      obstacles.add("another node has the same score");
+      obstacles.add(Factor.of(Type.TIE, resource.id, "another node has the same score"));
     }
     return List.copyOf(obstacles);
   }
 
-  private void collect(Resource resource, Node node, Set<Resource> visited, Set<String> obstacles) {
-    String obstacle = ConditionExplainer.nodeObstacle(node);
-    if (!obstacle.isEmpty()) {
-      obstacles.add(node.name + " is " + obstacle + describeCause(node));
+  private static Factor condition(Resource resource, Node node, String text) {
+    return Factor.of(Type.CONDITION, resource.id, text)
+        .with(List.of(node.name), List.of())
+        .withImpact(Impact.EXCLUDES);
+  }
+
+  /** Returns why a node cannot run resources; empty if it can. */
+  List<Factor> of(Node node) {
+    List<Factor> factors = new ArrayList<>();
+    String state = ConditionExplainer.nodeObstacle(node);
+    if (!state.isEmpty()) {
+      String text = node.name + " is " + state + describeCause(node);
+      factors.add(
+          new Factor(
+              Type.NODE_STATE,
+              Impact.EXCLUDES,
+              "",
+              List.of(node.name),
+              state,
+              "",
+              0,
+              List.of(),
+              text));
+      factors.addAll(rules.of(node));
+    }
+    return factors;
+  }
+
+  /** Returns the obstacles that apply on every node. */
+  List<Factor> conditions(Resource resource) {
+    List<Factor> factors = new ArrayList<>();
+    ConditionExplainer.obstacles(cluster, resource)
+        .forEach(each -> factors.add(each.factor(resource.id)));
+    factors.addAll(rules.ofConditions(resource));
+    return factors;
+  }
+
+  private void collect(Resource resource, Node node, Set<Resource> visited, Set<Factor> obstacles) {
+    boolean usable = ConditionExplainer.nodeObstacle(node).isEmpty();
+    obstacles.addAll(of(node));
+    if (rootsOnly && !usable) {
+      return;
     }
     Resource part = part(resource, node);
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
-      if (obstacle.isEmpty()) {
+      if (usable) {
         recording.scores(resource, node).forEach(each -> addBan(resource, each, obstacles));
         obstacles.add(
-            "all instances that " + number + " of " + resource.id + " allows run on other nodes");
+            condition(
+                resource,
+                node,
+                "all instances that "
+                    + number
+                    + " of "
+                    + resource.id
+                    + " allows run on other nodes"));
       }
       return;
     }
     if (!visited.add(part)) {
       return;
     }
-    ConditionExplainer.obstacles(cluster, part)
-        .forEach(each -> obstacles.add(each.sentence(part.id)));
+    obstacles.addAll(conditions(part));
     if (part.placement.initiallyAssigned() != node) {
       addScores(part, node, visited, obstacles);
+      if (rootsOnly) {
+        return;
+      }
     }
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {
       // Scores alone do not explain the outcome, so check whether the start is blocked.
@@ -69,8 +141,16 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
         part.plan
             .actionsCreatedFor(Task.STOP)
             .forEach(stop -> addBlockingReasons(stop, visited, obstacles));
+        for (Colocation by : ColocationLists.dependentColocations(part)) {
+          if (obstacles.isEmpty()
+              && by.score() >= Score.INFINITY
+              && !outcome.of(by.primary()).containsKey(node)) {
+            collect(by.primary(), node, visited, obstacles);
+          }
+        }
         if (obstacles.isEmpty() && start.reason() != null) {
-          obstacles.add("its start is blocked: " + start.reason());
+          obstacles.add(
+              Factor.of(Type.CONDITION, part.id, "its start is blocked: " + start.reason()));
         }
       }
     }
@@ -85,7 +165,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
       String id = node.connection().id;
       return ConditionExplainer.obstacles(cluster, node.connection()).stream()
           .findFirst()
-          .map(condition -> ": " + condition.sentence(id))
+          .map(condition -> ": " + condition.factor(id).text())
           .orElse(": it comes online when its connection resource " + id + " starts");
     }
     return "";
@@ -116,91 +196,147 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     return ((Clone) resource)
         .instances.stream()
             .filter(instance -> outcome.of(instance).isEmpty() && !instance.seen.removed())
-            .min(Comparator.comparing(each -> !PlacementText.assigned(each).contains(node)))
+            .min(
+                Comparator.comparing(
+                    each ->
+                        each.primitives().stream()
+                            .noneMatch(part -> part.placement.initiallyAssigned() == node)))
             .map(instance -> part(instance, node))
             .orElse(null);
   }
 
   /** Adds the reasons an action is blocked, except those already covered by other obstacles. */
-  private void addBlockingReasons(Action action, Set<Resource> visited, Set<String> obstacles) {
-    Function<Resource, List<String>> whyStopped = other -> whyPlacedNowhere(other, visited);
-    for (String wait :
-        new DependencyExplainer(cluster, outcome).blockingCauses(action, whyStopped)) {
-      if (obstacles.stream().noneMatch(wait::endsWith)) {
+  private void addBlockingReasons(Action action, Set<Resource> visited, Set<Factor> obstacles) {
+    for (Factor wait :
+        new DependencyExplainer(cluster, outcome)
+            .blockingCauses(action, other -> whyImpossible(other, visited))) {
+      if (obstacles.stream().noneMatch(known -> wait.text().endsWith(known.text()))) {
         obstacles.add(wait);
+        obstacles.addAll(rules.ofOrderings(action.resource));
       }
     }
   }
 
+  private List<Factor> whyImpossible(Action awaited, Set<Resource> visited) {
+    Resource resource = awaited.resource;
+    if (PlacementText.assigned(resource).isEmpty()) {
+      return visited.contains(resource) ? List.of() : whyPlacedNowhere(resource);
+    }
+    return awaited.key.contains("_promote") ? whyPromotedNowhere(resource) : List.of();
+  }
+
+  /** Returns why none of the running instances of a clone is promoted; empty if one is. */
+  List<Factor> whyPromotedNowhere(Resource resource) {
+    Clone clone = PlacementOutcomes.promotable(resource);
+    return clone == null || outcome.of(clone).containsValue(Role.PROMOTED)
+        ? List.of()
+        : outcome.of(clone).keySet().stream()
+            .flatMap(node -> promotions.whyNot(clone, node).stream())
+            .toList();
+  }
+
   /** Returns why no node is assigned to a resource, as one sentence for each distinct cause. */
-  private List<String> whyPlacedNowhere(Resource resource, Set<Resource> visited) {
-    if (!PlacementText.assigned(resource).isEmpty() || visited.contains(resource)) {
-      return List.of();
+  private List<Factor> whyPlacedNowhere(Resource resource) {
+    if (unplaced.putIfAbsent(resource, List.of()) == null) {
+      ObstacleFinder roots =
+          rootsOnly ? this : new ObstacleFinder(cluster, recording, outcome, true);
+      unplaced.put(resource, Clauses.about(null, roots.everywhere(resource)));
     }
-    Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
-    for (Node node : cluster.nodes.stream().filter(Node::available).toList()) {
-      Set<String> causes = new LinkedHashSet<>();
-      collect(resource, node, new HashSet<>(visited), causes);
-      nodesByCause
-          .computeIfAbsent(String.join("; ", causes), key -> new ArrayList<>())
-          .add(node.name);
-    }
-    nodesByCause.remove("");
-    return nodesByCause.entrySet().stream()
-        .map(
-            each ->
-                "%s cannot run on %s: %s"
-                    .formatted(resource.id, String.join(", ", each.getValue()), each.getKey()))
+    return unplaced.get(resource);
+  }
+
+  /** Returns the obstacles on the chosen nodes, or else on all nodes, the available ones first. */
+  List<Factor> everywhere(Resource resource) {
+    List<Node> chosen =
+        resource.primitives().stream()
+            .map(each -> each.placement.initiallyAssigned())
+            .filter(Objects::nonNull)
+            .toList();
+    boolean inContainer = resource.top() instanceof Clone && resource.enclosingBundle() != null;
+    return cluster.nodes.stream()
+        .filter(
+            node -> chosen.isEmpty() ? node.isBundleNode() == inContainer : chosen.contains(node))
+        .sorted(Comparator.comparing(node -> !node.available()))
+        .flatMap(node -> of(resource, node).stream())
         .toList();
   }
 
   private void addScores(
-      Resource resource, Node node, Set<Resource> visited, Set<String> obstacles) {
+      Resource resource, Node node, Set<Resource> visited, Set<Factor> obstacles) {
     if (resource.placement.allowed() == null || !resource.placement.allowed().contains(node)) {
       String hint = cluster.options().symmetric ? "" : " (symmetric-cluster is false)";
       obstacles.add(
-          "no constraint allows %s to run on %s%s".formatted(resource.id, node.name, hint));
-      obstacles.addAll(new LocationRuleExplainer(cluster, resource, node).unmatchedRules());
+          condition(
+              resource,
+              node,
+              "no constraint allows %s to run on %s%s".formatted(resource.id, node.name, hint)));
+      addUnmatchedRules(resource, node, obstacles);
       return;
     }
-    if (resource.placement.allowed().score(node) > -Score.INFINITY) {
-      addShortfall(resource, node, obstacles);
+    if (recording.score(resource, node) > -Score.INFINITY) {
+      addShortfall(resource, node, visited, obstacles);
       return;
     }
     for (Reason.ScoreChange change : recording.scores(resource, node)) {
       if (change instanceof Reason.Colocated c && c.vetoes()) {
-        addColocation(c, node, visited, obstacles);
+        Set<Factor> roots = new LinkedHashSet<>();
+        boolean circular =
+            visited.contains(c.fromDependent() ? c.by().dependent() : c.by().primary());
+        String step = followColocation(c, node, visited, roots);
+        if (!rootsOnly || (roots.isEmpty() && !circular) || ScoreSources.isRule(c.source())) {
+          obstacles.add(
+              new FiredRules(cluster).factor(resource, node, c.source(), c.score(), step));
+        }
+        obstacles.addAll(roots);
       }
       addBan(resource, change, obstacles);
     }
+    Clone clone = resource.enclosingClone();
+    if (rootsOnly && clone != null && obstacles.isEmpty()) {
+      obstacles.addAll(ScoreComparison.ofNodes(recording, clone, null, node).deciding(cluster, ""));
+    }
   }
 
-  private void addBan(Resource resource, Reason.ScoreChange change, Set<String> obstacles) {
+  private void addUnmatchedRules(Resource resource, Node node, Set<Factor> obstacles) {
+    new LocationRuleExplainer(cluster, resource, node)
+        .unmatchedRules()
+        .forEach(text -> obstacles.add(condition(resource, node, text)));
+  }
+
+  private void addBan(Resource resource, Reason.ScoreChange change, Set<Factor> obstacles) {
     // Skip bans that come from target-role or from another obstacle; those are reported separately.
     if (change instanceof Reason.Contribution
         && change.score() <= -Score.INFINITY
         && !change.source().equals("target-role")
         && !ScoreSources.isConsequence(change.source())) {
-      obstacles.add(new BanExplainer(cluster).sentence(resource, change.node(), change.source()));
+      obstacles.add(new BanExplainer(cluster).factor(resource, change.node(), change.source()));
+      obstacles.addAll(rules.ofBan(resource, change.node(), change.source()));
     }
   }
 
   /**
-   * Adds the obstacles caused by a colocation, including those that keep the other resource off the
+   * Describes a colocation that excludes a node, and adds what keeps the other resource off that
    * node.
    */
-  private void addColocation(
-      Reason.Colocated reason, Node node, Set<Resource> visited, Set<String> obstacles) {
+  private String followColocation(
+      Reason.Colocated reason, Node node, Set<Resource> visited, Set<Factor> obstacles) {
     Colocation by = reason.by();
     if (reason.fromDependent()) {
-      obstacles.add(
-          "its dependent resource %s (%s) cannot run on %s"
-              .formatted(
-                  by.dependent().id,
-                  (by.explicit() ? "constraint " : "") + ScoreSources.name(by),
-                  node.name));
+      if (by.score() < 0) {
+        return "it must not run with %s (%s), which needs %s"
+            .formatted(by.dependent().id, by.id(), node.name);
+      }
       collect(by.dependent(), node, visited, obstacles);
-      return;
+      if (rootsOnly && obstacles.isEmpty()) {
+        obstacles.addAll(
+            ScoreComparison.ofNodes(recording, by.primary().primitives().get(0), null, node)
+                .deciding(cluster, ""));
+      }
+      return "its dependent resource %s (%s) cannot run on %s"
+          .formatted(
+              by.dependent().id,
+              (by.explicit() ? "constraint " : "") + ScoreSources.name(by),
+              node.name);
     }
     Resource primary = by.primary();
     Map<Node, Role> places = outcome.of(primary);
@@ -211,33 +347,27 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
               .filter(other -> Objects.equals(value(by, other), value(by, node)))
               .toList();
       String names = near.stream().map(other -> other.name).collect(Collectors.joining(", "));
-      obstacles.add(
-          "it must not run with%s, which is on %s%s"
-              .formatted(where, near.isEmpty() ? node.name : names, comparison(by, near, node)));
-      return;
+      return "it must not run with%s, which is on %s%s"
+          .formatted(where, near.isEmpty() ? node.name : names, comparison(by, near, node));
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
-      obstacles.add(
-          "it requires"
-              + where
-              + " to be promoted on "
-              + node.name
-              + (isByName(by) ? "" : " or on a node with the same '" + by.attribute() + "'"));
-      if (clone == null) {
-        obstacles.add(primary.id + " is not promotable");
-      } else {
-        obstacles.addAll(new PromotionExplainer(cluster, recording, outcome).whyNot(clone, node));
-      }
-      return;
+      obstacles.addAll(
+          clone == null
+              ? List.of(condition(primary, node, primary.id + " is not promotable"))
+              : promotions.whyNot(clone, node));
+      return "it requires"
+          + where
+          + " to be promoted on "
+          + node.name
+          + (isByName(by) ? "" : " or on a node with the same '" + by.attribute() + "'");
     }
-    obstacles.add(
-        "it is colocated with"
-            + where
-            + ", which is "
-            + PlacementText.text(primary, places)
-            + comparison(by, places.keySet(), node));
     collect(primary, node, visited, obstacles);
+    return "it is colocated with"
+        + where
+        + ", which is "
+        + PlacementText.text(primary, places)
+        + comparison(by, places.keySet(), node);
   }
 
   /** Returns a clause with the attribute values that a colocation compares; empty for names. */
@@ -287,40 +417,115 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
   }
 
   /** Adds the constraints that force the resource onto {@code other}. Returns true if any exist. */
-  private boolean addForcingConstraints(Resource resource, Node other, Set<String> obstacles) {
+  private boolean addForcingConstraints(Resource resource, Node other, Set<Factor> obstacles) {
     boolean found = false;
     for (Reason.Contribution c : recording.of(resource, Reason.Contribution.class)) {
       if (c.node() == other && c.score() >= Score.INFINITY) {
         obstacles.add(
-            "'%s' forces it onto %s%s%s"
-                .formatted(
-                    ScoreSources.name(c.source()),
-                    other.name,
-                    new LocationRuleExplainer(cluster, resource, other).because(c.source()),
-                    ScoreSources.hint(c.source())));
+            condition(
+                resource,
+                other,
+                "'%s' forces it onto %s%s%s"
+                    .formatted(
+                        ScoreSources.name(c.source()),
+                        other.name,
+                        new LocationRuleExplainer(cluster, resource, other).because(c.source()),
+                        ScoreSources.hint(c.source()))));
         found = true;
       }
     }
     return found;
   }
 
-  private void addShortfall(Resource resource, Node node, Set<String> obstacles) {
-    int score = resource.placement.allowed().score(node);
+  /** Adds the scores, or else the tie-breaker, by which a node lost. */
+  private void addLead(Resource resource, Node node, Set<Resource> visited, Set<Factor> obstacles) {
+    int score = recording.score(resource, node);
+    Node winner = score < 0 ? null : resource.placement.initiallyAssigned();
+    if (winner != null && score == recording.score(resource, winner)) {
+      obstacles.add(
+          Factor.of(
+                  Type.TIE,
+                  resource.id,
+                  "chose " + winner.name + ": " + describeTie(resource, node))
+              .withImpact(Impact.RANKS));
+      return;
+    }
+    List<Factor> lead =
+        ScoreComparison.ofNodes(recording, resource, winner, node).deciding(cluster, "");
+    boolean hasOffset =
+        recording.scores(resource, node).stream()
+            .anyMatch(each -> ScoreSources.isOffset(each.source()));
+    if (winner != null && score > 0 && !hasOffset && !lead.isEmpty()) {
+      Factor last = lead.remove(lead.size() - 1);
+      lead.add(
+          last.withText(
+              "%s, so its score %s is higher than %s on %s"
+                  .formatted(
+                      last.text(),
+                      Score.text(recording.score(resource, winner)),
+                      score,
+                      node.name)));
+    }
+    obstacles.addAll(lead);
+    // An optional colocation passes on the rules that placed its primary.
+    for (Reason.Colocated c : recording.of(resource, Reason.Colocated.class)) {
+      if (!c.fromDependent()
+          && c.node() == winner
+          && lead.stream().anyMatch(each -> each.name().equals(c.source()))) {
+        Set<Factor> roots = new LinkedHashSet<>();
+        collect(c.by().primary(), node, visited, roots);
+        roots.stream().filter(each -> each.type() == Type.RULE).forEach(obstacles::add);
+      }
+    }
+  }
+
+  private String describeTie(Resource resource, Node loser) {
+    Reason.Choice choice = recording.last(resource, Reason.Choice.class);
+    String tie =
+        "tied with %s at score %s"
+            .formatted(loser.name, Score.text(recording.score(resource, loser)));
+    return choice == null || choice.runnerUp() != loser
+        ? tie
+        : tie
+            + switch (choice.by()) {
+              case SPARE_CAPACITY -> ", and has more free capacity";
+              case FEWER_RESOURCES -> ", and has fewer resources assigned";
+              case CURRENT_NODE -> ", and the resource already runs there";
+              case NAME -> "; tie broken by node name";
+              default -> "";
+            };
+  }
+
+  private void addShortfall(
+      Resource resource, Node node, Set<Resource> visited, Set<Factor> obstacles) {
+    if (rootsOnly) {
+      if (resource.isManaged()) {
+        addLead(resource, node, visited, obstacles);
+      }
+      return;
+    }
+    int score = recording.score(resource, node);
     if (score < 0) {
       obstacles.add(
-          "its score on this node is %s%s, but must be at least 0"
-              .formatted(Score.text(score), describeNegativeContributions(resource, node)));
+          condition(
+              resource,
+              node,
+              "its score on this node is %s%s, but must be at least 0"
+                  .formatted(Score.text(score), describeNegativeContributions(resource, node))));
       return;
     }
     if (!ConditionExplainer.nodeObstacle(node).isEmpty() || !resource.isManaged()) {
       return;
     }
     for (Node other : PlacementText.assigned(resource)) {
-      int lead = resource.placement.allowed().scoreOrBanned(other) - score;
+      int lead = recording.score(resource, other) - score;
       if (other != node && lead >= 0 && !addForcingConstraints(resource, other, obstacles)) {
         obstacles.add(
-            other.name + (lead == 0 ? " has the same score" : " scores " + lead + " higher"));
-        obstacles.addAll(new LocationRuleExplainer(cluster, resource, node).unmatchedRules());
+            condition(
+                resource,
+                node,
+                other.name + (lead == 0 ? " has the same score" : " scores " + lead + " higher")));
+        addUnmatchedRules(resource, node, obstacles);
       }
     }
   }

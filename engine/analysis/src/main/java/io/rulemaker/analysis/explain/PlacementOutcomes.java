@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -28,8 +29,8 @@ final class PlacementOutcomes {
     this.outcome = outcome;
     this.restarts = new RestartExplainer(outcome);
     this.dependencies = new DependencyExplainer(cluster, outcome);
-    this.promotions = new PromotionExplainer(cluster, recording, outcome);
-    this.obstacles = new ObstacleFinder(cluster, recording, outcome);
+    this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ false);
+    this.obstacles = new ObstacleFinder(cluster, recording, outcome, /* rootsOnly= */ false);
   }
 
   Standing of(Resource resource, Node node) {
@@ -40,7 +41,7 @@ final class PlacementOutcomes {
           now == null
               ? resource.id + " does not run on " + node.name + ":"
               : resource.id + " runs on " + node.name + " but will not stay:";
-      return new Standing(false, answer, obstacles.of(resource, node));
+      return new Standing(false, answer, texts(obstacles.of(resource, node)));
     }
     List<String> blocked = blocked(resource, node);
     if (!blocked.isEmpty()) {
@@ -58,7 +59,9 @@ final class PlacementOutcomes {
     String answer = resource.id + verb(resource, node, now != null) + node.name + role;
     if (clone != null && then != Role.PROMOTED) {
       return new Standing(
-          true, answer + ". It is not promoted there because:", promotions.whyNot(clone, node));
+          true,
+          answer + ". It is not promoted there because:",
+          texts(promotions.whyNot(clone, node)));
     }
     List<String> details = now == null ? predecessors(resource, node) : restarts.of(resource, node);
     return new Standing(true, answer + (details.isEmpty() ? "." : ":"), details);
@@ -85,7 +88,9 @@ final class PlacementOutcomes {
               : assigned.isEmpty() ? node.available() && !node.remote : assigned.contains(node);
       if (relevant) {
         List<String> points =
-            then.isEmpty() ? obstacles.of(resource, node) : promotions.whyNot(clone, node);
+            then.isEmpty()
+                ? texts(obstacles.of(resource, node))
+                : texts(promotions.whyNot(clone, node));
         all.addAll(points);
         common = common == null ? new LinkedHashSet<>(points) : common;
         common.retainAll(points);
@@ -128,7 +133,7 @@ final class PlacementOutcomes {
     if (resource instanceof Group group) {
       for (Primitive member : group.members) {
         if (!outcome.of(member).containsKey(node)) {
-          obstacles.of(member, node).forEach(point -> missing.add(member.id + ": " + point));
+          texts(obstacles.of(member, node)).forEach(point -> missing.add(member.id + ": " + point));
         }
       }
     }
@@ -142,5 +147,9 @@ final class PlacementOutcomes {
             ? self
             : resource instanceof Bundle bundle ? bundle.inner() : resource.enclosingClone();
     return clone != null && clone.config.promotable() ? clone : null;
+  }
+
+  private static List<String> texts(List<Factor> factors) {
+    return factors.stream().map(Factor::text).distinct().toList();
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,9 @@ public final class PlacementReasons implements PlacementRecorder {
    * modifies them.
    */
   private final Map<Resource, Map<Node, Integer>> scoresBeforePromotion = new HashMap<>();
+
+  /** The position of each reason among those of all resources. */
+  private final Map<Reason, Integer> positions = new IdentityHashMap<>();
 
   private final Set<Resource> beingPromoted = new HashSet<>();
 
@@ -147,7 +151,12 @@ public final class PlacementReasons implements PlacementRecorder {
     }
   }
 
+  boolean precedes(Reason first, Reason second) {
+    return positions.get(first) < positions.get(second);
+  }
+
   private void add(Resource resource, Reason reason) {
+    positions.put(reason, positions.size());
     journal.computeIfAbsent(resource, key -> new ArrayList<>()).add(reason);
   }
 }

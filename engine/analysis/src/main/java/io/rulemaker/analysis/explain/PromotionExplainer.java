@@ -1,7 +1,9 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.rules.Justification;
+import io.rulemaker.controller.report.Factor;
+import io.rulemaker.controller.report.Factor.Impact;
+import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -9,37 +11,45 @@ import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.Instances;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Explains why an instance of a promotable clone is not promoted. */
-record PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+/**
+ * Explains why an instance of a promotable clone is promoted or not.
+ *
+ * @param rootsOnly see {@link ObstacleFinder}
+ */
+record PromotionExplainer(
+    Cluster cluster, PlacementReasons recording, TransitionOutcome outcome, boolean rootsOnly) {
 
   private static final String UNFIT =
       "its agent gave %s the promotion score %s, so it considers that instance unfit for promotion";
 
   /** Returns the reasons why the clone's instance on a node is not promoted; never empty. */
-  List<String> whyNot(Clone clone, Node place) {
+  List<Factor> whyNot(Clone clone, Node place) {
     Node node = instanceNode(clone, place);
-    List<String> why = new ArrayList<>();
-    ConditionExplainer.obstacles(cluster, clone).forEach(each -> why.add(each.sentence(clone.id)));
+    List<Factor> why = new ArrayList<>();
+    ConditionExplainer.obstacles(cluster, clone).forEach(each -> why.add(each.factor(clone.id)));
     if (clone.config.requestedRole() == Role.UNPROMOTED) {
-      why.add("it is excluded from promotion (target-role=Unpromoted)");
+      why.add(
+          Factor.of(
+              Type.CONDITION, clone.id, "it is excluded from promotion (target-role=Unpromoted)"));
     }
-    String veto = clone.placement.promotionVeto();
-    if (veto != null) {
-      String rule =
-          new FiredRules(cluster).findVetoRule(clone).map(Justification::rule).orElse(veto);
-      why.add(rule + new BanExplainer(cluster).hint(clone, veto));
-    }
+    addVeto(clone, node, why);
     for (Resource instance : clone.instances) {
       if (outcome.of(instance).containsKey(node)) {
+        addVeto(instance, node, why);
         addBans(clone, instance, node, why);
         addChoice(clone, instance, node, why);
       }
     }
+    why.replaceAll(
+        each -> each.impact() == Impact.RANKS ? each : each.withImpact(Impact.PREVENTS_PROMOTION));
     return why;
   }
 
@@ -58,25 +68,35 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
     return place;
   }
 
-  private void addBans(Clone clone, Resource instance, Node node, List<String> why) {
+  private void addVeto(Resource resource, Node node, List<Factor> why) {
+    String veto = resource.placement.promotionVeto();
+    if (veto != null) {
+      Factor ban = new BanExplainer(cluster).factor(resource, node, veto);
+      why.add(ScoreSources.isRule(veto) ? ban.withText("promotion is vetoed by " + veto) : ban);
+    }
+  }
+
+  private void addBans(Clone clone, Resource instance, Node node, List<Factor> why) {
     List<LocationPreference> locations = new ArrayList<>(clone.placement.locations);
     locations.addAll(instance.placement.locations);
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
-        why.add(
-            "'%s' prevents promotion on %s%s%s"
+        String text =
+            "%s prevents promotion on %s%s%s"
                 .formatted(
-                    location.id(),
+                    ScoreSources.phrase(location.id()),
                     node.name,
                     new LocationRuleExplainer(cluster, clone, node).because(location.id()),
-                    ScoreSources.hint(location.id())));
+                    ScoreSources.hint(location.id()));
+        why.add(new FiredRules(cluster).factor(clone, node, location.id(), -Score.INFINITY, text));
       }
     }
     for (Reason reason : recording.of(instance)) {
       if (reason instanceof Reason.PromotionChanged c && c.score() <= -Score.INFINITY) {
-        why.add(
+        String text =
             "its promoted role is colocated with %s (%s), which rules out %s"
-                .formatted(c.other(), c.constraint(), node.name));
+                .formatted(c.other(), c.constraint(), node.name);
+        why.add(new FiredRules(cluster).factor(clone, node, c.constraint(), c.score(), text));
       }
     }
   }
@@ -99,27 +119,87 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
         .orElse(node.name);
   }
 
-  private void addChoice(Clone clone, Resource instance, Node node, List<String> why) {
+  private void addChoice(Clone clone, Resource instance, Node node, List<Factor> why) {
     String promoted =
         outcome.of(clone).entrySet().stream()
             .filter(place -> place.getValue() == Role.PROMOTED)
             .map(place -> withScore(clone, place.getKey()))
             .collect(Collectors.joining(", "));
+    Consumer<String> add =
+        text ->
+            why.add(Factor.of(Type.CONDITION, clone.id, text).with(List.of(node.name), List.of()));
     score(instance, node, ScoreSources.PROMOTION_SCORE)
         .map(score -> UNFIT.formatted(node.name, Score.text(score)))
-        .ifPresent(why::add);
+        .ifPresent(add);
+    if (why.isEmpty() && score(instance, node, ScoreSources.NO_PROMOTION_SCORE).isEmpty()) {
+      why.addAll(shortfall(instance));
+    }
     if (why.isEmpty() && !promoted.isEmpty()) {
-      why.add(
+      add.accept(
           "it is promoted on %s rather than %s, and promoted-max is %s"
               .formatted(promoted, withScore(clone, node), clone.settings.promotedMax()));
     }
     String noScore = ScoreSources.NO_PROMOTION_SCORE;
     if (score(instance, node, noScore).isPresent()) {
-      why.add(ScoreSources.meaning(noScore) + ScoreSources.hint(noScore));
+      add.accept(ScoreSources.meaning(noScore) + ScoreSources.hint(noScore));
     }
     if (why.isEmpty()) {
-      why.add("its promotion is blocked: " + veto(instance));
+      add.accept("its promotion is blocked: " + veto(instance));
     }
+  }
+
+  /** Returns the scores that keep an instance below 0, or below a promoted one. */
+  private List<Factor> shortfall(Resource instance) {
+    if (!rootsOnly || !isCandidate(instance) || promotion(instance).promoted()) {
+      return List.of();
+    }
+    return lead(promotion(instance).score() < 0 ? null : rival(instance), instance);
+  }
+
+  /** Returns why an instance is promoted rather than its closest rival; never empty. */
+  List<Factor> whyPromoted(Resource instance) {
+    if (!isCandidate(instance)) {
+      return List.of(Factor.of(Type.CONDITION, instance.id, "it keeps its role"));
+    }
+    Resource rival = rival(instance);
+    List<Factor> lead = lead(instance, rival);
+    String text =
+        "its promotion score is "
+            + Score.text(promotion(instance).score())
+            + (rival == null
+                ? ""
+                : ", against %s on %s"
+                    .formatted(
+                        Score.text(promotion(rival).score()), Instances.onlyAssigned(rival)));
+    return lead.isEmpty() ? List.of(Factor.of(Type.TIE, instance.id, text)) : lead;
+  }
+
+  private List<Factor> lead(Resource winner, Resource loser) {
+    return ScoreComparison.ofPromotion(recording, winner, loser)
+        .deciding(cluster, " for promotion");
+  }
+
+  /** Returns an instance that gets the opposite role: one whose role changes, or the closest. */
+  private Resource rival(Resource instance) {
+    Reason.Promotion own = promotion(instance);
+    return ((Clone) instance.parent)
+        .instances.stream()
+            .filter(other -> isCandidate(other) && promotion(other).promoted() != own.promoted())
+            .min(
+                Comparator.comparing(
+                        (Resource other) ->
+                            (other.primitives().get(0).role() == Role.PROMOTED) != own.promoted())
+                    .thenComparingInt(other -> Math.abs(promotion(other).score() - own.score())))
+            .orElse(null);
+  }
+
+  private boolean isCandidate(Resource instance) {
+    return promotion(instance) != null && Instances.onlyAssigned(instance) != null;
+  }
+
+  /** Returns the last decision about the promotion of an instance, or null if there is none. */
+  private Reason.Promotion promotion(Resource instance) {
+    return recording.last(instance, Reason.Promotion.class);
   }
 
   private String veto(Resource instance) {

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.explain;
 
+import io.rulemaker.controller.report.Cause;
 import java.util.List;
 
 /**
@@ -9,6 +10,7 @@ import java.util.List;
  * @param now its current nodes and roles, as a phrase
  * @param then its nodes and roles after the transition, as a phrase
  * @param decision the deciding factor, as a sentence
+ * @param cause the cause of its action, or else of its placement
  * @param prevented whether the deciding factor is an obstacle that keeps the resource from running
  * @param conditions notes on other conditions, for example that the resource is unmanaged or has
  *     failed
@@ -21,6 +23,7 @@ public record ResourceExplanation(
     String now,
     String then,
     String decision,
+    Cause cause,
     boolean prevented,
     List<String> conditions,
     List<NodeExplanation> nodes,

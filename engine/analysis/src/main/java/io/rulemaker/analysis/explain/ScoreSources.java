@@ -2,6 +2,7 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.place.NegativePreferences;
@@ -50,6 +51,8 @@ final class ScoreSources {
           Map.entry("structure", "cannot run on this node because of its parent resource"),
           Map.entry("node not available", "the node cannot run resources now"),
           Map.entry("removed instance", "exceeds clone-max"),
+          Map.entry("fail-stop", "failed with on-fail=stop"),
+          Map.entry("multiple-active", "was active on several nodes (multiple-active=stop_only)"),
           Map.entry("__stop_fail__", "failed to stop on this node"),
           Map.entry("__action_migration_auto__", "failed on this node with on-fail=migrate"),
           Map.entry("hard-error", "cannot run on this node: the agent reported a hard error"),
@@ -89,6 +92,14 @@ final class ScoreSources {
     return SOURCE_DESCRIPTIONS.containsKey(source);
   }
 
+  /** Classifies a source that is neither a constraint nor a custom rule. */
+  static Type type(String source) {
+    if (source.equals(NO_CAPACITY)) {
+      return Type.CAPACITY;
+    }
+    return source.matches(".*(fail|-error|_migration_auto).*") ? Type.FAILURE : Type.CONDITION;
+  }
+
   /** Returns whether a ban is merely a consequence of a condition that is reported separately. */
   static boolean isConsequence(String source) {
     return CONSEQUENCE.matcher(source).matches();
@@ -115,9 +126,7 @@ final class ScoreSources {
 
   /** Names a source within a sentence, after "because of". */
   static String phrase(String source) {
-    if (source.equals(PROMOTION_SCORE) || source.equals(NO_PROMOTION_SCORE)) {
-      return "the promotion scores that its agent has set";
-    }
+
     boolean isPhrase =
         isRule(source) || source.startsWith(GROUP) || source.startsWith(PLACEMENT_OF);
     return isPhrase ? source : "'" + source + "'";

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.history;
 
 import static io.rulemaker.controller.report.Incident.QUIET_MS;
 
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -261,8 +263,24 @@ public final class IncidentFinder {
         parts.stream().filter(down.negate()).map(Part::period).toList(),
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
-        ongoing && !quorate ? TimelineBuilder.NO_QUORUM : "",
+        ongoing && !quorate ? TimelineBuilder.NO_QUORUM : ongoing ? blocker(draft) : "",
         null);
+  }
+
+  /** Returns the latest cause of the first ongoing outage that has one; empty if none has. */
+  private String blocker(Draft draft) {
+    Map<String, String> latest = new HashMap<>();
+    timeline.events().stream()
+        .filter(event -> event.atMs() >= draft.cause.atMs())
+        .flatMap(event -> event.causes().stream())
+        .filter(Cause::down)
+        .forEach(cause -> latest.put(cause.subject(), cause.sentence()));
+    return draft.interruptions.stream()
+        .filter(Interruption::ongoing)
+        .map(each -> latest.get(each.service()))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse("");
   }
 
   private String longest(long fromMs, long toMs) {

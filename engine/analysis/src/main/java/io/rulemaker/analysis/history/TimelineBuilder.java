@@ -19,6 +19,8 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
+import io.rulemaker.controller.report.RecentCauses;
+import io.rulemaker.controller.report.RecentCauses.Explained;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
@@ -378,6 +380,26 @@ public final class TimelineBuilder {
       List<String> lines =
           summary.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
       events.add(new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
+    }
+  }
+
+  /**
+   * Attaches causes to their decisions. A decision without actions is not in the timeline, so its
+   * outages are attached to the last failure or decision before it.
+   */
+  public void explain(RecentCauses recent) {
+    for (Explained decision : recent.decisions()) {
+      boolean idle = decision.digest() == Explained.digestOf(List.of());
+      for (int i = events.size() - 1; i >= 0 && !decision.causes().isEmpty(); i--) {
+        TimelineEvent event = events.get(i);
+        long time = event.atMs() / 1000;
+        if (idle
+            ? time <= decision.time() && event.kind() != Kind.NEWS
+            : time == decision.time() && Explained.digestOf(event.details()) == decision.digest()) {
+          events.set(i, event.with(decision.causes()));
+          break;
+        }
+      }
     }
   }
 

@@ -85,7 +85,7 @@ public final class ChangeSimulation {
     }
     record(event, policies);
     Explainer explainer = Explainer.of(cib, policies, now);
-    reasons.addAll(explainer.describeEffects());
+    explainer.actionCauses().forEach(cause -> reasons.add(cause.sentence()));
     clearFailCounts(explainer.decision());
     Scheduler scheduler = new Scheduler(policies);
     Cluster observed = scheduler.observe(new ClusterSnapshot(cib, now));

@@ -88,7 +88,8 @@ record Consequences(
         multipleActive,
         List.copyOf(simulation.unfenceable()),
         null,
-        advice(failure, simulation));
+        advice(failure, simulation),
+        List.of());
   }
 
   /** Adds the resources that would mount the same disk on several nodes. */

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
@@ -38,6 +39,10 @@ public final class FailureReport {
    */
   private static final int MAX_FORECASTS = 200;
 
+  /** The maximum number of stopped services whose cause a forecast includes. */
+  private static final int MAX_CAUSES = 5;
+
+  private final PolicySet policies;
   private final Scheduler scheduler;
   private final long now;
   private final RuntimeFacts runtimeFacts;
@@ -73,6 +78,7 @@ public final class FailureReport {
   public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts)
       throws CibException {
     this.runtimeFacts = runtimeFacts;
+    this.policies = policies;
     this.scheduler = new Scheduler(policies);
     this.now = now;
     this.cib = cib.copy();
@@ -267,7 +273,12 @@ public final class FailureReport {
       Map<String, Set<String>> after =
           simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
       if (!affected.addAll(parts.on(simulation.fenced()))) {
-        return consequences.of(failure, simulation, parts.services(affected), after);
+        FailureForecast forecast =
+            consequences.of(failure, simulation, parts.services(affected), after);
+        List<String> stopped = forecast.stopped().stream().limit(MAX_CAUSES).toList();
+        return stopped.isEmpty()
+            ? forecast
+            : forecast.withCauses(Explainer.of(document, policies, now).outageCauses(stopped));
       }
     }
   }

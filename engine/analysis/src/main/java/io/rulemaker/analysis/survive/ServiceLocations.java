@@ -1,10 +1,14 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,6 +63,13 @@ public final class ServiceLocations {
     return enabled(cluster, Primitive::isManaged);
   }
 
+  /** Returns the causes of a decision's actions, and then of the enabled services that are down. */
+  public static List<Cause> causes(Explainer explainer) {
+    List<Cause> causes = new ArrayList<>(explainer.actionCauses());
+    causes.addAll(explainer.outageCauses(enabled(explainer.decision().cluster())));
+    return causes;
+  }
+
   /** Like {@link #wanted}, but includes the unmanaged services. */
   public static Set<String> enabled(Cluster cluster) {
     return enabled(cluster, primitive -> true);
@@ -75,7 +86,10 @@ public final class ServiceLocations {
       if (isService(primitive) && selected.test(primitive) && enabled) {
         String name = InstanceIds.stripInstanceNumber(primitive.id);
         wanted.add(name);
-        if (primitive.config.promotable() && requested == null) {
+        if (primitive.config.promotable()
+            && requested == null
+            && (primitive.enclosingClone() == null
+                || primitive.enclosingClone().settings.promotedMax() > 0)) {
           wanted.add(promoted(name));
         }
       }

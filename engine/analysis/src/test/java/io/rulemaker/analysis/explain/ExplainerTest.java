@@ -109,18 +109,22 @@ class ExplainerTest {
   void explainsWhichScoreDecidedChosenNode() {
     List<String> why = resource("A");
     assertMentions(why, "will be restarted");
-    assertMentions(why, "chose n1: its score 100 is higher than ");
-    assertMentions(why, " on n2, mainly because of 'likes-n1'");
+    assertMentions(
+        why,
+        "Why: failed on n1; its monitor failed with 'Not running'; prefers n1 (+100, constraint likes-n1)");
     assertMentions(why, "+100  likes-n1: location constraint");
-    assertMentions(why, "stop on n1 [A_stop_0]: done, the resource failed and is being recovered");
+    assertMentions(
+        why, "stop on n1 [A_stop_0]: planned, the resource failed and is being recovered");
   }
 
   @Test
   void explainsRestartOfDependentResource() {
     List<String> why = resource("B");
     assertMentions(why, "now started on n1, will be restarted");
-    assertMentions(why, "stop on n1 [B_stop_0]: done, the resource must restart: required A start");
-    assertMentions(why, "start on n1 [B_start_0]: done, required A start; triggered by A_start_0");
+    assertMentions(
+        why, "stop on n1 [B_stop_0]: planned, the resource must restart: required A start");
+    assertMentions(
+        why, "start on n1 [B_start_0]: planned, required A start; triggered by A_start_0");
   }
 
   @Test
@@ -226,9 +230,7 @@ class ExplainerTest {
   @Test
   void explainsAGroupByTheChoiceOfItsFirstMember() throws Exception {
     String why = penalizedGroup().get(1);
-    assertTrue(
-        why.startsWith("  Why: it follows its first member ip; for that member, chose n2"), why);
-    assertTrue(why.contains("mainly because of rule \"avoid n1\""), why);
+    assertEquals("  Why: avoids n1 (-800, low battery) by rule \"avoid n1\" (ups.drl)", why);
   }
 
   @Test

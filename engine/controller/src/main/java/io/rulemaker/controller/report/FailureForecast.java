@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param unfenceable the nodes that must be fenced but that no device can fence
  * @param remedy a command that reduces the impact; null if none was found
  * @param advice a remedy that is not a command; null if none is known
+ * @param causes why the stopped services cannot run
  */
 public record FailureForecast(
     String failure,
@@ -31,7 +32,8 @@ public record FailureForecast(
     List<String> multipleActive,
     List<String> unfenceable,
     String remedy,
-    String advice)
+    String advice,
+    List<Cause> causes)
     implements Comparable<FailureForecast> {
 
   private static final Comparator<FailureForecast> SEVERITY =
@@ -50,7 +52,16 @@ public record FailureForecast(
     List<String> all =
         Stream.concat(multipleActive.stream(), additional.stream()).distinct().sorted().toList();
     return new FailureForecast(
-        failure, stopped, downtimeSeconds, restarted, degraded, all, unfenceable, remedy, advice);
+        failure,
+        stopped,
+        downtimeSeconds,
+        restarted,
+        degraded,
+        all,
+        unfenceable,
+        remedy,
+        advice,
+        causes);
   }
 
   public FailureForecast withRemedy(String command) {
@@ -63,7 +74,22 @@ public record FailureForecast(
         multipleActive,
         unfenceable,
         command,
-        advice);
+        advice,
+        causes);
+  }
+
+  public FailureForecast withCauses(List<Cause> found) {
+    return new FailureForecast(
+        failure,
+        stopped,
+        downtimeSeconds,
+        restarted,
+        degraded,
+        multipleActive,
+        unfenceable,
+        remedy,
+        advice,
+        found);
   }
 
   /**
@@ -84,7 +110,8 @@ public record FailureForecast(
             .toList(),
         unfenceable,
         null,
-        advice);
+        advice,
+        List.of());
   }
 
   private long totalDowntimeSeconds() {

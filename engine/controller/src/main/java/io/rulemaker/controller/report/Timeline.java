@@ -1,7 +1,10 @@
 package io.rulemaker.controller.report;
 
 import io.rulemaker.cib.value.Require;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The history of a cluster. All times are milliseconds since the Unix epoch.
@@ -59,11 +62,25 @@ public record Timeline(
    * @param subject the node or resource concerned; empty if there is none
    * @param text a one-line description
    * @param details for a decision, its effects as shown in the transition summary
+   * @param causes the causes of a decision's actions, and of the outages that followed the event
    */
   public record TimelineEvent(
-      long atMs, Kind kind, String subject, String text, List<String> details) {
+      long atMs, Kind kind, String subject, String text, List<String> details, List<Cause> causes) {
+    public TimelineEvent(long atMs, Kind kind, String subject, String text, List<String> details) {
+      this(atMs, kind, subject, text, details, List.of());
+    }
+
     public TimelineEvent {
       details = Require.copyOrEmpty(details, "details");
+      causes = Require.copyOrEmpty(causes, "causes");
+    }
+
+    /** Returns a copy with more causes, which replace those of the same action or outage. */
+    public TimelineEvent with(List<Cause> more) {
+      Map<String, Cause> all = new LinkedHashMap<>();
+      Stream.concat(causes.stream(), more.stream())
+          .forEach(each -> all.put(each.subject() + each.what(), each));
+      return new TimelineEvent(atMs, kind, subject, text, details, List.copyOf(all.values()));
     }
   }
 

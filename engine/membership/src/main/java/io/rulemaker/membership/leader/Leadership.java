@@ -131,8 +131,8 @@ public record Leadership(
     } else if (input instanceof MemberInput.ClockStepped) {
       // Date rules may evaluate differently after the clock change.
       loop.submit(new Event.ClockStepped());
-    } else if (input instanceof MemberInput.SurvivalFound result) {
-      context.publisher().survival(result.survival());
+    } else if (input instanceof MemberInput.Analyzed result) {
+      context.publisher().findings(result.findings());
       loop.publish();
     }
   }

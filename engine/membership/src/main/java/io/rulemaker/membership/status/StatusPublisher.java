@@ -1,7 +1,6 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage.EventChanges;
 import io.rulemaker.membership.MemberMessage.NodeChange;
@@ -94,9 +93,9 @@ public final class StatusPublisher {
     fencings = newest;
   }
 
-  /** Records the predicted impact of each failure. */
-  public void survival(AnalysisResult update) {
-    findings = new Reply.Findings(update);
+  /** Records the result of a background analysis. */
+  public void findings(Reply.Findings update) {
+    findings = findings == null ? update : findings.updatedBy(update);
   }
 
   /**

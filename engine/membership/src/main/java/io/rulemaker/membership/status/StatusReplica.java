@@ -183,7 +183,7 @@ public final class StatusReplica {
       tickets = update.tickets();
     }
     if (update.findings() != null) {
-      findings = update.findings();
+      findings = findings == null ? update.findings() : findings.updatedBy(update.findings());
     }
     if (update.fencings() != null) {
       fencings = update.fencings();

@@ -173,6 +173,11 @@ public final class Member implements Participant {
   }
 
   @Override
+  public Reply.Findings findings() {
+    return member.replica().findings();
+  }
+
+  @Override
   public boolean leads() {
     return state.leadership() != null && !member.view().isIsolated();
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.node.decision;
 
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.ElementEncoder;
 import io.rulemaker.controller.port.TaskTimer;
@@ -114,6 +115,11 @@ public final class DecisionRunner implements AutoCloseable {
     if (!worker.isRunning()) {
       requestRestart(); // The new process has already exited.
     }
+  }
+
+  /** Returns the worker, for analyses that are too short to delay a decision noticeably. */
+  Analyzer worker() {
+    return worker;
   }
 
   /** Starts computing a decision. The result of any earlier request is discarded. */

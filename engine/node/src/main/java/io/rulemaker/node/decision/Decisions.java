@@ -1,12 +1,13 @@
 package io.rulemaker.node.decision;
 
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.integration.Reasons;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -26,6 +27,9 @@ public final class Decisions implements AutoCloseable {
   private static final long MIN_REQUEST_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
   private static final long BACKGROUND_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
+  /** The largest cluster, as nodes times resources, that the decision worker itself explains. */
+  private static final int SMALL_CLUSTER = 500;
+
   private final MemberLoop loop;
 
   private final CurrentConfiguration current;
@@ -35,7 +39,8 @@ public final class Decisions implements AutoCloseable {
   private final SurvivalRunner survival;
   private final Worker requests;
   private final Worker background;
-  private final Reasons reasons;
+  private final CauseRunner causes;
+  private List<PolicySource> decidedWith = List.of();
   private List<PolicySource> preloaded;
 
   /** A dedicated thread for compiling policies, so that the member's timers are not delayed. */
@@ -60,7 +65,11 @@ public final class Decisions implements AutoCloseable {
     this.requests = new Worker(WorkerKind.REQUESTS, request, timers);
     this.background =
         new Worker(WorkerKind.BACKGROUND, WorkerLimits.withTimeout(BACKGROUND_TIMEOUT_MS), timers);
-    this.reasons = new Reasons(requests, this::userPolicies);
+    this.causes =
+        new CauseRunner(
+            this::explainer,
+            recent ->
+                loop.offer(new MemberInput.Analyzed(new Reply.Findings(null, recent, false))));
     this.survival =
         new SurvivalRunner(
             background::submit, timers, timings, loop, this::userPolicies, loop::offer);
@@ -98,15 +107,14 @@ public final class Decisions implements AutoCloseable {
   /** Executes a member output that concerns decisions. Returns false for any other output. */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Decide request) {
+      decidedWith = request.policies();
       runner.begin(request);
     } else if (output instanceof MemberOutput.CheckPolicies request) {
       compilations.after(0, () -> check(request));
     } else if (output instanceof MemberOutput.SaveInput input) {
       inputs.save(input);
       survival.onDecided(input);
-      if (!current.integrations().isEmpty()) {
-        reasons.addInput(input.decision(), input.cib());
-      }
+      causes.onDecided(input.decision(), input.cib(), decidedWith);
     } else {
       return false;
     }
@@ -133,13 +141,25 @@ public final class Decisions implements AutoCloseable {
     return requests;
   }
 
-  public Reasons reasons() {
-    return reasons;
+  public CauseRunner causes() {
+    return causes;
+  }
+
+  /**
+   * Selects the worker that explains a decision. A small cluster takes milliseconds, which does not
+   * justify another process. Outgoing events must not wait for a background analysis.
+   */
+  private Analyzer explainer(int clusterSize) {
+    if (clusterSize <= SMALL_CLUSTER) {
+      return runner.worker();
+    }
+    return current.integrations().isEmpty() ? background : requests;
   }
 
   @Override
   public void close() {
     inputs.close();
+    causes.close();
     compilations.close();
     requests.close();
     background.close();

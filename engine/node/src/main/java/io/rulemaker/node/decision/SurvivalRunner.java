@@ -123,7 +123,7 @@ public final class SurvivalRunner {
         .whenComplete(
             (summary, failure) -> {
               ResilienceSummary result = failure == null ? summary : failed(cib, facts, failure);
-              results.accept(new MemberInput.SurvivalFound(result));
+              results.accept(new MemberInput.Analyzed(new Reply.Findings(result)));
               finish();
             });
   }

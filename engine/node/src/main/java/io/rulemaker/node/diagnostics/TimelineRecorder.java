@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
@@ -53,6 +54,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private final IncidentJournal journal = new IncidentJournal();
   private final Supplier<List<PolicySource>> activePolicies;
   private final MemberClient member;
+  private final Supplier<RecentCauses> causes;
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
@@ -100,6 +102,7 @@ public final class TimelineRecorder implements AutoCloseable {
       Path directory,
       long detectionMs,
       MemberClient member,
+      Supplier<RecentCauses> causes,
       Clock clock,
       Supplier<List<PolicySource>> activePolicies,
       Listener listener) {
@@ -107,6 +110,7 @@ public final class TimelineRecorder implements AutoCloseable {
 
     this.store = new IncidentStore(directory);
     this.member = member;
+    this.causes = causes;
     this.clock = clock;
     this.listener = listener;
     this.timeline = new TimelineBuilder(detectionMs);
@@ -229,6 +233,7 @@ public final class TimelineRecorder implements AutoCloseable {
         for (Recording line : page.lines()) {
           listener.onStep(term, ++number, line, timeline.take(line));
         }
+        timeline.explain(causes.get());
         if (page.completeMs() > 0) {
           timeline.confirm(page.completeMs());
         }
@@ -354,6 +359,7 @@ public final class TimelineRecorder implements AutoCloseable {
   public Reply query(Command.GetIncidents request) {
     Timeline now;
     synchronized (timeline) {
+      timeline.explain(causes.get());
       now = timeline.build().until(isStale() ? timeline.completeMs() : clock.nowMs());
     }
     List<Incident> current = unreported(IncidentFinder.in(now));

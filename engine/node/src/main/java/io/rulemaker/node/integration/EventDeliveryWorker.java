@@ -5,13 +5,17 @@ import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.Recording.Decided;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.transport.integration.CamelComponentLoader;
 import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +34,7 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   private final Integration integration;
   private final SecretStore store;
-  private final Reasons reasons;
+  private final Function<Decided, List<Cause>> causes;
   private final long initialBackoffMs;
   private final Consumer<String> listener;
   private final Deque<Notification> queue = new ArrayDeque<>();
@@ -50,13 +54,13 @@ final class EventDeliveryWorker implements AutoCloseable {
   EventDeliveryWorker(
       Integration integration,
       SecretStore store,
-      Reasons reasons,
+      Function<Decided, List<Cause>> causes,
       long initialBackoffMs,
       Runnable resetPriority,
       Consumer<String> listener) {
     this.integration = integration;
     this.store = store;
-    this.reasons = reasons;
+    this.causes = causes;
     this.initialBackoffMs = initialBackoffMs;
     this.listener = listener;
     this.thread = DaemonThread.begin(() -> run(resetPriority), "integration-" + integration.id());
@@ -135,7 +139,7 @@ final class EventDeliveryWorker implements AutoCloseable {
       }
       Notification next = next();
       if (next != null) {
-        link.send(next.subject(), next.json(reasons));
+        link.send(next.subject(), next.json(causes));
         markDelivered(next.position());
       }
       setProblem("");

@@ -12,6 +12,7 @@ import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.Decided;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +44,7 @@ public final class Integrations implements AutoCloseable {
   private final Supplier<List<Integration>> configured;
   private final BooleanSupplier isLeader;
   private final MemberClient member;
-  private final Reasons reasons;
+  private final Function<Decided, List<Cause>> causes;
   private final Runnable resetPriority;
   private final Map<String, EventDeliveryWorker> deliveries = new LinkedHashMap<>();
   private final Map<String, String> published = new HashMap<>();
@@ -57,14 +59,14 @@ public final class Integrations implements AutoCloseable {
       Supplier<List<Integration>> configured,
       BooleanSupplier isLeader,
       MemberClient member,
-      Reasons reasons,
+      Function<Decided, List<Cause>> causes,
       Runnable resetPriority) {
     this.cluster = cluster;
     this.node = node;
     this.configured = configured;
     this.isLeader = isLeader;
     this.member = member;
-    this.reasons = reasons;
+    this.causes = causes;
     this.resetPriority = resetPriority;
   }
 
@@ -140,7 +142,7 @@ public final class Integrations implements AutoCloseable {
             new EventDeliveryWorker(
                 each,
                 SecretStore.standard(),
-                reasons,
+                causes,
                 EventDeliveryWorker.INITIAL_BACKOFF_MS,
                 resetPriority,
                 message -> receive(each, message));

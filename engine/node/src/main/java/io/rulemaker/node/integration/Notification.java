@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.status.Progress;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Recording.Decided;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * An event in the form sent to external systems.
@@ -18,7 +20,7 @@ import java.util.Locale;
  * @param position its position in the event sequence
  * @param kind one of {@link Integration#KINDS}
  * @param subject a one-line summary
- * @param json the payload, without the reasons
+ * @param json the payload, without the causes
  * @param decided the decision that it reports, without the graph; null if it is not a decision
  */
 record Notification(
@@ -56,12 +58,12 @@ record Notification(
         null);
   }
 
-  /** Returns the full payload, including a decision's reasons, which are slow to compute. */
-  String json(Reasons reasons) {
-    List<String> explanation = decided == null ? List.of() : reasons.of(decided);
+  /** Returns the full payload, including a decision's causes, which are slow to compute. */
+  String json(Function<Decided, List<Cause>> causes) {
+    List<Cause> explanation = decided == null ? List.of() : causes.apply(decided);
     return explanation.isEmpty()
         ? json.toString()
-        : json.deepCopy().<ObjectNode>set("reasons", MAPPER.valueToTree(explanation)).toString();
+        : json.deepCopy().<ObjectNode>set("causes", MAPPER.valueToTree(explanation)).toString();
   }
 
   private static ObjectNode json(String cluster, String id, String kind, long atMs, String text) {

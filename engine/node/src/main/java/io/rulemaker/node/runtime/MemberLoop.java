@@ -4,6 +4,7 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.SelfFencing;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
@@ -54,6 +55,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private long lastRequestId;
   private boolean leadershipReported;
   private volatile boolean leads;
+  private volatile Reply.Findings findings = Reply.Findings.NONE;
   private Optional<String> loggedLeader = Optional.empty();
   private boolean failed;
 
@@ -87,6 +89,11 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   /** Returns whether the member is the leader, with or without quorum. Thread-safe. */
   public boolean leads() {
     return leads;
+  }
+
+  /** Returns the causes that the leader has published. Thread-safe. */
+  public RecentCauses causes() {
+    return RecentCauses.of(findings.causes());
   }
 
   public void start() {
@@ -191,6 +198,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs, member.selfFencing(nowMs).mode());
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
+    findings = member.findings();
     logLeaderChange();
     // The outputs must be sent while the bus considers this node the leader. Therefore report
     // gained leadership before sending them, and lost leadership afterwards. The exception is a

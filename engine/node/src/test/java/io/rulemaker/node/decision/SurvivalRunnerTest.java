@@ -62,7 +62,8 @@ class SurvivalRunnerTest {
           },
           List::of,
           found ->
-              published.add((ResilienceSummary) ((MemberInput.SurvivalFound) found).survival()));
+              published.add(
+                  (ResilienceSummary) ((MemberInput.Analyzed) found).findings().survival()));
 
   @BeforeEach
   void readCib() throws CibException {

@@ -104,9 +104,8 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
             () -> active,
             answers::add);
     runner.onDecided(new MemberOutput.SaveInput(1, "pe-input", -1, cib.copy()));
-    MemberInput.SurvivalFound reported =
-        (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
-    ResilienceSummary summary = (ResilienceSummary) reported.survival();
+    MemberInput.Analyzed reported = (MemberInput.Analyzed) answers.poll(8, TimeUnit.MINUTES);
+    ResilienceSummary summary = (ResilienceSummary) reported.findings().survival();
     assertEquals("0.5", summary.version());
     assertEquals(
         List.of("web"),

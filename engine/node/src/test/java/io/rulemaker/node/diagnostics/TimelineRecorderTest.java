@@ -10,11 +10,15 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.Cause;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.RecentCauses;
+import io.rulemaker.controller.report.RecentCauses.Explained;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.SurvivalVerdict;
@@ -67,12 +71,15 @@ class TimelineRecorderTest {
         }
       };
 
+  private RecentCauses causes = RecentCauses.NONE;
+
   private TimelineRecorder timelineRecorder() {
     return new TimelineRecorder(
         directory.resolve("incidents"),
         1_000,
         (command, answer) ->
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
+        () -> causes,
         () -> nowMs,
         List::of,
         listener);
@@ -82,6 +89,29 @@ class TimelineRecorderTest {
     polls.release();
     List<Recording> page = lines.isEmpty() ? List.of() : List.of(lines.remove());
     return new Reply.Recorded("n1", 3, 1, page, lines.isEmpty(), completeMs);
+  }
+
+  @Test
+  void storesCausesOfDecisionAndOfOngoingOutage() throws Exception {
+    List<Factor> ban = List.of(Factor.of(Factor.Type.RULE, "vip", "banned"));
+    Cause move = Cause.of("vip", "Move", ban, List.of());
+    long time = BEGIN_MS / 1000 + 50;
+    causes =
+        causes
+            .and(new Explained(time, Explained.digestOf(List.of("  * Move vip")), List.of(move)))
+            .and(new Explained(time, 1, List.of(Cause.of("other", "Move", ban, List.of()))))
+            .and(
+                new Explained(
+                    time + 1, 0, List.of(Cause.of("apache", Cause.DOWN, ban, List.of()))));
+    lines.add(segmentStart(BEGIN_MS));
+    lines.add(lossOfN1());
+    recorded(1);
+    causes = RecentCauses.NONE;
+    Incident stored = incidents(timelineRecorder(), null).incidents().get(0);
+    assertEquals(
+        List.of("vip", "apache"),
+        stored.decisions().get(0).causes().stream().map(Cause::subject).toList());
+    assertEquals("apache: banned", stored.blocker());
   }
 
   @Test
@@ -148,7 +178,8 @@ class TimelineRecorderTest {
             none,
             none,
             remedy,
-            null);
+            null,
+            List.of());
     return new ResilienceSummary(
         "0.1",
         ResilienceSummary.basisOf(cluster.cib),

@@ -134,7 +134,7 @@ class ConsoleTest extends HttpsTest {
 
   @Test
   void explainsWhyFailureAnalysisIsWithheld() throws Exception {
-    cluster.findings = new Reply.Findings(null, /* withheld= */ true);
+    cluster.findings = new Reply.Findings(null, null, /* withheld= */ true);
     open("vera", verasToken);
 
     browser.click("header nav a", "Failures");

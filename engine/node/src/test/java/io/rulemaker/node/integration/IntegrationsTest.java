@@ -21,6 +21,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
@@ -28,6 +29,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.node.decision.CauseRunner;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -42,6 +44,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +58,7 @@ class IntegrationsTest {
   private final FakeCluster cluster = new FakeCluster();
   private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
   private final List<Integrations> members = new ArrayList<>();
-  private final Reasons reasons = new Reasons(Analyzer.IN_PROCESS, List::of);
+  private Function<Recording.Decided, List<Cause>> reasons = decided -> List.of();
   private volatile int httpStatus = 204;
   private volatile String leader = "n1";
   private CountDownLatch unblock = new CountDownLatch(0);
@@ -281,33 +284,41 @@ class IntegrationsTest {
   }
 
   @Test
-  void sendsDecisionWithReasons() throws Exception {
-    Integrations member = member("n1");
-    Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
-    before
-        .getOrCreateChild("status")
-        .children()
-        .get(0)
-        .set("crmd", "offline")
-        .set("in_ccm", "false");
-    reasons.addInput(12, before);
-    List<String> actions =
-        Explainer.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000).decision().summary().lines();
-    Element graph = new Element("transition_graph");
-    Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), actions, graph);
-    Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
-    member.onStep(3, 7, line, new TimelineBuilder(1_000).take(line));
-    JsonNode json = received.poll(20, TimeUnit.SECONDS);
-    assertEquals("n1 was lost", json.path("text").asText());
-    assertEquals("vip: chose n2: n1 is offline", json.at("/reasons/0").asText());
+  void sendsDecisionWithCauses() throws Exception {
+    try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, recent -> {})) {
+      reasons = runner::of;
+      Integrations member = member("n1");
+      Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
+      before
+          .getOrCreateChild("status")
+          .children()
+          .get(0)
+          .set("crmd", "offline")
+          .set("in_ccm", "false");
+      runner.onDecided(12, before.copy(), List.of());
+      List<String> actions =
+          Explainer.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
+              .decision()
+              .summary()
+              .lines();
+      Element graph = new Element("transition_graph");
+      Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), actions, graph);
+      Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+      member.onStep(3, 7, line, new TimelineBuilder(1_000).take(line));
+      JsonNode json = received.poll(20, TimeUnit.SECONDS);
+      assertEquals("n1 was lost", json.path("text").asText());
+      assertEquals("vip", json.at("/causes/0/subject").asText());
+      assertEquals("NODE_STATE", json.at("/causes/0/origin/0/type").asText());
+      assertEquals("n1", json.at("/causes/0/origin/0/nodes/0").asText());
 
-    // A different decision with the same number, as from a previous leader, must get no reasons.
-    decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
-    line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
-    member.onStep(3, 8, line, new TimelineBuilder(1_000).take(line));
-    json = received.poll(20, TimeUnit.SECONDS);
-    assertEquals("n2 was lost", json.path("text").asText());
-    assertFalse(json.has("reasons"), json.toString());
+      // A different decision with the same number, as from a previous leader, must get no reasons.
+      decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
+      line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+      member.onStep(3, 8, line, new TimelineBuilder(1_000).take(line));
+      json = received.poll(20, TimeUnit.SECONDS);
+      assertEquals("n2 was lost", json.path("text").asText());
+      assertFalse(json.has("causes"), json.toString());
+    }
   }
 
   private static List<AttributeChanged> read(Map<String, String> parameters, String message) {

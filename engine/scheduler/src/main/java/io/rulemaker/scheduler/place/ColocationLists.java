@@ -103,7 +103,7 @@ public final class ColocationLists {
    * Returns the colocations in which the resource is the dependent, including inherited ones
    * (PL-28, BR-15).
    */
-  static List<Colocation> dependentColocations(Resource resource) {
+  public static List<Colocation> dependentColocations(Resource resource) {
     return new Collector(true).collect(resource);
   }
 

@@ -91,6 +91,7 @@ export function impact(forecast, user) {
       ['is unfenceable', forecast.unfenceable],
     ].filter(([, names]) => names.length > 0)
       .map(([word, names]) => [h('dt', {}, t(word)), h('dd', {}, names.join(', '))])),
+    forecast.causes.map(cause => h('p', {}, h('b', {}, cause.subject), ' ', cause.because)),
     !forecast.remedy && forecast.advice && h('p', {}, t('recommendation'), ' ', forecast.advice),
     forecast.remedy && h('p', {}, t('reduceImpact'), ' ', h('code', {}, forecast.remedy)),
     forecast.remedy && user.role === 'operator' && h('nav', {},

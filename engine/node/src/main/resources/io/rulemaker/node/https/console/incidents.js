@@ -83,6 +83,9 @@ function incidentReport(incident, user) {
     h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
     h('ul', {class: 'outages'}, incident.outages.map(each => interruption(each, true, longestMs)),
       incident.unknown.map(each => interruption(each, false, longestMs))),
+    incident.blocker && h('p', {class: 'problem bad'}, incident.blocker),
+    h('ul', {}, incident.decisions.flatMap(each => each.causes).map(cause =>
+      h('li', {}, h('b', {}, `${cause.subject}: ${cause.what}`), ' ', cause.because))),
     incident.longestStep && h('p', {}, h('small', {}, t('longest')), ' ', incident.longestStep),
     incident.remedy && h('p', {}, h('small', {}, t('reduceImpact')), ' ', h('code', {}, incident.remedy), ' ',
       user.role === 'operator' &&

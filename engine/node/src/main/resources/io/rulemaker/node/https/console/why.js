@@ -38,7 +38,8 @@ function bar(node, largest, {resource, obstacles}, user) {
     h('ul', {},
       node.obstacle && h('li', {class: 'bad'}, node.obstacle),
       node.contributions.map(part =>
-        h('li', {}, h('b', {}, score(part)), ' ', part.source, h('small', {}, ' ' + part.text))),
+        h('li', {}, h('b', {}, score(part)), ' ', part.source,
+          h('small', {}, ' ' + [part.text, ...part.source.startsWith('rule ') ? part.facts : []].join('; ')))),
       node.promotion.map(part =>
         h('li', {}, t('forPromotion', score(part)), ' ', part.source, h('small', {}, ' ' + part.text)))),
     needed.length > 0 && h('p', {}, h('small', {}, t('needed', node.node)), ' ', needed.join('; ')),
