@@ -44,6 +44,7 @@ Cluster Summary:
   * Cluster name: demo
   * Current DC: n1 (term 65) - partition with quorum
   * Members connected to n1: n1 n2 n3
+  * Problems: failed: db_start_0 on n2 (no space left), offline node: n3
   * Transition: no pending actions
   * Last change: 2026-11-21 12:00:00Z, configuration version 0.5.3 (test)
   * 3 nodes configured

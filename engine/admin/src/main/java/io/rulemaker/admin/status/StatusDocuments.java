@@ -29,6 +29,9 @@ public final class StatusDocuments {
 
   static ObjectNode json(Reply.State state, Cluster cluster, Uncertainty unknown) {
     ObjectNode json = MAPPER.createObjectNode();
+    HealthVerdict health = new StatusView(state, cluster).health();
+    json.set("problems", MAPPER.valueToTree(health.problems()));
+    json.put("healthy", health.healthy());
     json.put("cluster", cluster.options().clusterName)
         .put("node", state.node())
         .put("leader", state.leader())

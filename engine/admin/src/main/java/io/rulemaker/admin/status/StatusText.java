@@ -14,30 +14,20 @@ import io.rulemaker.analysis.report.View;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
-import io.rulemaker.controller.Members;
-import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
-import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Renders the status of the running cluster as text, in the layout of {@code crm_mon -1}.
@@ -48,8 +38,6 @@ import java.util.stream.Collectors;
  */
 public record StatusText(
     Reply.State state, Cluster cluster, Set<Section> sections, boolean notes, boolean byNode) {
-  /** The prefix of the {@link #simple} line when the cluster is healthy. */
-  static final String HEALTHY_PREFIX = "CLUSTER OK: ";
 
   public void write(Consumer<String> lines) {
     OutlineWriter out = new OutlineWriter(lines);
@@ -58,14 +46,20 @@ public record StatusText(
       lines.accept("STALE: " + state.node() + " has no leader, so this status may be out of date.");
       lines.accept("");
     }
+    HealthVerdict health = new StatusView(state, cluster).health();
+    List<String> outages = health.outageLines();
+    if (!outages.isEmpty()) {
+      outages.forEach(lines);
+      lines.accept("");
+    }
     List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
     if (!warnings.isEmpty()) {
       warnings.forEach(warning -> lines.accept(warning.line()));
       lines.accept("");
     }
-    List<String> hints = hints();
+    List<String> hints = new StatusHints(state, cluster).all();
     out.begin("Cluster Summary");
-    summary(out, hints.isEmpty() && warnings.isEmpty());
+    summary(out, health);
     out.end();
     out.spacer();
     View view = View.ofNative(cluster).with(unknown);
@@ -88,137 +82,7 @@ public record StatusText(
     }
   }
 
-  /** Returns the problems that require operator action. */
-  private List<String> hints() {
-    List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
-    fencingSetupHint().ifPresent(hints::add);
-    brokerHint().or(this::quorumHint).ifPresent(hints::add);
-    hints.addAll(new VotingText(state).problems());
-    hints.addAll(failedFencingHints());
-    hints.addAll(failedDeviceHints());
-    IntegrationStates.problems(state.cib())
-        .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
-    UnconfirmedChange.of(state.cib()).map(StatusText::revertHint).ifPresent(hints::add);
-    return hints;
-  }
-
-  /** Returns a hint for a new cluster. {@link OperatorHints} covers one that has resources. */
-  private Optional<String> fencingSetupHint() {
-    return cluster.options().fencingEnabled
-            && !cluster.fencingAvailable()
-            && cluster.resources.isEmpty()
-        ? Optional.of(
-            "Fencing is not configured, so no resources will start: "
-                + FenceDeviceCoverage.NO_DEVICE_REMEDY)
-        : Optional.empty();
-  }
-
-  private static String revertHint(UnconfirmedChange change) {
-    return "The unconfirmed change (version %s) will be reverted at %s unless you run 'rulemaker configure confirm'."
-        .formatted(change.after(), Instant.ofEpochSecond(change.untilMs() / 1000));
-  }
-
-  /** Returns a hint if this node cannot use the brokers, and so knows nothing about other nodes. */
-  private Optional<String> brokerHint() {
-    String hint =
-        "Restore access to the Kafka brokers at %s. The other nodes may be healthy, but this node"
-            + " cannot see them: %s";
-    return state.links().stream()
-        .filter(link -> link.node().equals(PeerLink.BROKERS))
-        .map(link -> hint.formatted(link.address(), link.obstacle()))
-        .findFirst();
-  }
-
-  /**
-   * Returns a hint that names the missing members and explains how to restore quorum, or empty if
-   * no hint applies.
-   */
-  private Optional<String> quorumHint() {
-    List<String> members =
-        cluster.nodes.stream()
-            .filter(node -> !node.remote)
-            .map(node -> node.name)
-            .sorted()
-            .toList();
-    String missing =
-        members.stream()
-            .filter(name -> !state.members().contains(name))
-            .collect(Collectors.joining(", "));
-    if (state.quorate() || state.leader() == null || missing.isEmpty()) {
-      return Optional.empty();
-    }
-    String advice = "A majority of the " + members.size() + " members must be connected.";
-    if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
-      missing += " or the witness";
-      advice =
-          "If the missing members and the witness are permanently lost, see the troubleshooting guide.";
-    } else if (state.voting().witness() != null && members.size() <= 2) {
-      advice = "One member alone needs the vote of the witness.";
-    } else if (members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true)) {
-      advice =
-          "If you have verified that it is powered off, run 'rulemaker fence confirm "
-              + missing
-              + " --force' to start its resources here.";
-    }
-    return Optional.of(
-        "No quorum without %s. Power on the hosts that are off%s, or repair the network. %s"
-            .formatted(missing, powerCheckHint(), advice));
-  }
-
-  /**
-   * Returns a hint on how to check the power state of hosts, or an empty string if no fence device
-   * is configured.
-   */
-  private String powerCheckHint() {
-    return FenceVerificationHistory.hasDevice(cluster)
-        ? " ('rulemaker fence check' shows their power state)"
-        : "";
-  }
-
-  /** Returns a hint for each lost node whose last fencing attempt failed. */
-  private List<String> failedFencingHints() {
-    if (!state.quorate() && cluster.noQuorumPolicy() != QuorumPolicy.IGNORE) {
-      return List.of(); // The lost nodes may be the healthy majority.
-    }
-    String repair =
-        FenceVerificationHistory.hasDevice(cluster)
-            ? "Repair the fence device (test it with 'rulemaker fence check')"
-            : "Fix the cause (see 'rulemaker fence history')";
-    Map<String, String> outcomes = new HashMap<>();
-    state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
-    List<String> hints = new ArrayList<>();
-    for (Node node : cluster.nodes) {
-      if (node.unclean() && !node.online() && "failed".equals(outcomes.get(node.name))) {
-        hints.add(
-            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. %2$s"
-                    + " and run 'rulemaker fence node %1$s'. If you have verified that the host is"
-                    + " powered off, run 'rulemaker fence confirm %1$s --force' instead. If only its"
-                    + " service is stopped, start it.")
-                .formatted(node.name, repair));
-      }
-    }
-    return hints;
-  }
-
-  /** Returns a hint for each node whose fence device failed and has not been verified since. */
-  private List<String> failedDeviceHints() {
-    Map<String, Reply.Fencing> last = new TreeMap<>();
-    state.fencings().stream()
-        .filter(FenceVerificationHistory::fellBack)
-        .forEach(fencing -> last.put(fencing.target(), fencing));
-    if (!last.isEmpty()) {
-      Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, cluster);
-      last.keySet().removeIf(node -> verifiedAt.getOrDefault(node, 1L) > 0);
-    }
-    return last.values().stream()
-        .map(
-            fencing ->
-                "Fencing of %s %s. Repair the failed device and run 'rulemaker fence check'."
-                    .formatted(fencing.target(), fencing.detail()))
-        .toList();
-  }
-
-  private void summary(OutlineWriter out, boolean noProblems) {
+  private void summary(OutlineWriter out, HealthVerdict health) {
     if (cluster.options().clusterName != null) {
       out.item("Cluster name", cluster.options().clusterName);
     }
@@ -227,15 +91,12 @@ public record StatusText(
     out.item("Current DC", leader + " (term " + state.term() + ") - partition " + quorum);
     out.item("Members connected to " + state.node(), String.join(" ", state.members()));
     PolicyRecord policies = PolicyRecord.of(state.cib());
-    boolean healthy =
-        noProblems
-            && state.settled()
-            && state.links().stream().noneMatch(PeerLink::awaited)
-            && policies.undecided() == null
-            && cluster.failedOperations.isEmpty()
-            && simple(state, cluster).startsWith(HEALTHY_PREFIX);
+    if (!health.healthy()) {
+      out.item("Problems", health.labels());
+    }
     out.item(
-        healthy ? "Healthy" : "Transition", state.settled() ? "no pending actions" : "in progress");
+        health.allClear() ? "Healthy" : "Transition",
+        state.settled() ? "no pending actions" : "in progress");
     policyState(out, policies);
     ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
@@ -285,44 +146,6 @@ public record StatusText(
       out.item("Links DOWN from " + state.node(), String.join(", ", down));
     }
     NearMissNotices.lines(state).forEach(line -> out.item("Near miss", line));
-  }
-
-  /** Returns the line that monitoring systems expect from {@code crm_mon --simple-status}. */
-  static String simple(Reply.State state, Cluster cluster) {
-    List<String> problems = new ArrayList<>();
-    if (state.leader() == null) {
-      problems.add("No DC");
-    }
-    if (!state.quorate()) {
-      problems.add("no quorum");
-    }
-    if (Survival.lacksWitnessVote(state)) {
-      problems.add("no witness vote");
-    }
-    Set<String> unknown = StatusView.uncertainty(state).nodes();
-    for (Node node : cluster.nodes) {
-      if (!node.online()) {
-        problems.add("offline node: " + node.name);
-      } else if (unknown.contains(node.name)) {
-        problems.add("unreachable node: " + node.name);
-      }
-    }
-    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
-      if (warning.node() != null) {
-        problems.add(warning.kind().id() + ": " + warning.node());
-      }
-    }
-    PolicyRecord.of(state.cib())
-        .disabled()
-        .forEach(each -> problems.add("disabled policy: " + each.file()));
-    // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
-    String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
-    if (!problems.isEmpty()) {
-      return "CLUSTER WARN: " + String.join(", ", problems) + fencing;
-    }
-    return "%s%s nodes online, %s resource instances configured%s"
-        .formatted(
-            HEALTHY_PREFIX, cluster.nodes.size(), InstanceCounts.of(cluster).total(), fencing);
   }
 
   private static String lastChange(Element cib) {

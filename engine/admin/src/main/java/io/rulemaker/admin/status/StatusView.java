@@ -6,6 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
+import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
@@ -101,7 +102,17 @@ public record StatusView(Reply.State state, Cluster cluster) {
   public record Summary(boolean healthy, String text) {}
 
   public Summary summary() {
-    String text = StatusText.simple(state, cluster);
-    return new Summary(text.startsWith(StatusText.HEALTHY_PREFIX), text);
+    HealthVerdict health = health();
+    String text =
+        health.healthy()
+            ? "CLUSTER OK: %s nodes online, %s resource instances configured"
+                .formatted(cluster.nodes.size(), InstanceCounts.of(cluster).total())
+            : "CLUSTER WARN: " + health.labels();
+    return new Summary(
+        health.healthy(), text + (cluster.options().fencingEnabled ? "" : ", FENCING DISABLED"));
+  }
+
+  public HealthVerdict health() {
+    return new HealthVerdict(this);
   }
 }

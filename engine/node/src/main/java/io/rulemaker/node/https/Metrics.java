@@ -9,6 +9,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.status.FenceVerificationHistory;
+import io.rulemaker.admin.status.HealthVerdict;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.Activity;
@@ -84,6 +85,7 @@ public final class Metrics {
     this.state = view.state();
     this.cluster = view.cluster();
     this.unknown = view.uncertainty();
+    health(view.health());
     cluster();
     policies();
     configuration();
@@ -142,6 +144,20 @@ public final class Metrics {
     Gauge gauge = new Gauge("rulemaker_" + name, help, new HashMap<>());
     gauges.add(gauge);
     return gauge;
+  }
+
+  private void health(HealthVerdict health) {
+    gauge("healthy", "Whether the cluster is healthy, as 'status --simple' reports.")
+        .flag(health.healthy());
+    Gauge down = gauge("service_down", "Services that should run and are not known to be running.");
+    for (HealthVerdict.Problem outage : health.outages()) {
+      down.flag(
+          true,
+          "service",
+          outage.subjects().get(0),
+          "why",
+          outage.cause() == null ? "" : outage.cause().because());
+    }
   }
 
   private void cluster() {

@@ -136,10 +136,7 @@ final class StateCache {
 
     String json() {
       if (json == null) {
-        ObjectNode status = Exchange.JSON.createObjectNode();
-        status.set("problems", Exchange.JSON.valueToTree(ProblemList.of(view())));
-        status.set("hosts", hosts());
-        json = status.setAll(view().document()).toString();
+        json = view().document().set("hosts", hosts()).toString();
       }
       return json;
     }

@@ -74,8 +74,9 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("failed", problems.get(0).get("kind").asText());
     assertTrue(problems.get(0).get("subjects").toString().contains("no space left"));
     assertEquals("[\"resource\",\"cleanup\"]", problems.get(0).get("remedy").toString());
-    assertEquals("fencing-disabled", problems.get(1).get("kind").asText(), problems.toString());
-    assertEquals("fencing", problems.get(2).get("kind").asText(), problems.toString());
+    assertEquals(
+        List.of("failed", "joining", "fencing", "fencing-disabled"),
+        problems.findValuesAsText("kind"));
     cluster.leader = null;
     Thread.sleep(1_100); // Wait for the one-second state cache to expire.
     assertTrue(

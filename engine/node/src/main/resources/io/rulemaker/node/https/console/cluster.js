@@ -44,7 +44,8 @@ function problem({severity, kind, message, subjects, remedy}, user) {
   return h('div', {class: `problem ${severityClasses[severity]}`, key: kind + message + subjects[0]},
     h('p', {},
       h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : message),
-      subjects.length > 0 && ' ' + subjects.slice(0, 10).join(', ') + (subjects.length > 10 ? ' …' : '')),
+      subjects.length > 0 && !(subjects.length === 1 && message.includes(subjects[0]) && !has(`is ${kind}`)) &&
+        ' ' + subjects.slice(0, 10).join(', ') + (subjects.length > 10 ? ' …' : '')),
     remedy.length > 0 && user.role === 'operator' &&
       h('a', {class: 'button', href: path('do', ...remedy), title: `rulemaker ${remedy.join(' ')}`},
         t(has(command) ? command : remedy[1])));

@@ -1,20 +1,20 @@
-package io.rulemaker.node.https;
+package io.rulemaker.admin.status;
 
-import static io.rulemaker.node.https.ProblemList.Severity.ERROR;
-import static io.rulemaker.node.https.ProblemList.Severity.INFO;
-import static io.rulemaker.node.https.ProblemList.Severity.OK;
-import static io.rulemaker.node.https.ProblemList.Severity.WARNING;
+import static io.rulemaker.admin.status.HealthVerdict.Severity.ERROR;
+import static io.rulemaker.admin.status.HealthVerdict.Severity.INFO;
+import static io.rulemaker.admin.status.HealthVerdict.Severity.OK;
+import static io.rulemaker.admin.status.HealthVerdict.Severity.WARNING;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.rulemaker.admin.analysis.Survival;
-import io.rulemaker.admin.status.NearMissNotices;
-import io.rulemaker.admin.status.SafetyWarning;
-import io.rulemaker.admin.status.StatusView;
-import io.rulemaker.admin.status.VotingText;
 import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Cause;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -23,27 +23,39 @@ import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
-import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists the cluster's problems for an on-call operator, most severe first. */
-final class ProblemList {
+/**
+ * The health of the cluster. The status, its exit code, the metrics and the console all render this
+ * verdict.
+ */
+public final class HealthVerdict {
+  private static final String OUTAGE = "outage";
+  private static final int MAX_LISTED = 10;
+
   private final Reply.State state;
   private final Cluster cluster;
   private final Uncertainty unknown;
   private final List<Problem> problems = new ArrayList<>();
 
   /** The severity of a problem, from most to least severe. */
-  enum Severity {
+  public enum Severity {
+    /** The cluster is not healthy. */
     ERROR,
+    /** An operator has deliberately reduced the protection of the services. */
     WARNING,
     INFO,
     OK
@@ -55,42 +67,175 @@ final class ProblemList {
    * @param kind a machine-readable category, such as {@code offline}
    * @param subjects the affected nodes or resources, or other details
    * @param remedy the arguments of the command that fixes the problem; empty if there is none
+   * @param cause the cause of an outage; null if it is not known yet, and for other problems
    */
-  record Problem(
-      Severity severity, String kind, String message, List<String> subjects, List<String> remedy) {}
+  public record Problem(
+      Severity severity,
+      String kind,
+      String message,
+      List<String> subjects,
+      List<String> remedy,
+      Cause cause) {
+    /** Returns a short form, in the words that monitoring systems expect from {@code crm_mon}. */
+    private Stream<String> labels() {
+      return switch (kind) {
+        case "no-leader" -> Stream.of("No DC");
+        case "no-quorum" -> Stream.of("no quorum");
+        case "witness-down", "witness-no-vote" -> Stream.of("no witness vote");
+        case "hint" -> Stream.of("action required");
+        case OUTAGE -> each("service down");
+        case "offline", "joining" -> each("offline node");
+        case "unknown" -> each("unreachable node");
+        case "policy-disabled" -> each("disabled policy");
+        default -> subjects.isEmpty() ? Stream.of(kind) : each(kind);
+      };
+    }
 
-  private ProblemList(StatusView view) {
+    private Stream<String> each(String label) {
+      return subjects.stream().map(subject -> label + ": " + subject);
+    }
+  }
+
+  HealthVerdict(StatusView view) {
     this.state = view.state();
     this.cluster = view.cluster();
     this.unknown = view.uncertainty();
+    collect();
   }
 
-  /** Returns all problems, or an {@code OK} entry if there are none, and then any notices. */
-  static List<Problem> of(StatusView view) {
-    return new ProblemList(view).collect();
+  /** Returns the problems: outages first, and then by severity. */
+  public List<Problem> problems() {
+    return List.copyOf(problems);
   }
 
-  private List<Problem> collect() {
+  /** Returns whether all services run, and nothing needs repair. */
+  public boolean healthy() {
+    return problems.stream().noneMatch(each -> each.severity == ERROR);
+  }
+
+  /** Returns whether the cluster is healthy and idle, and has no warning either. */
+  boolean allClear() {
+    return state.settled()
+        && healthy()
+        && problems.stream().noneMatch(each -> each.severity == WARNING);
+  }
+
+  /** Returns one problem for each service that should run and is not known to be running. */
+  public List<Problem> outages() {
+    return problems.stream().filter(each -> each.kind.equals(OUTAGE)).toList();
+  }
+
+  List<String> outageLines() {
+    return abridged(outages().stream().map(each -> "OUTAGE: " + each.message).toList());
+  }
+
+  /** Lists in one line why the cluster is not healthy. */
+  String labels() {
+    return String.join(
+        ", ",
+        abridged(
+            problems.stream()
+                .filter(each -> each.severity == ERROR)
+                .flatMap(Problem::labels)
+                .distinct()
+                .toList()));
+  }
+
+  private static List<String> abridged(List<String> all) {
+    int more = all.size() - MAX_LISTED;
+    return more <= 0
+        ? all
+        : Stream.concat(all.stream().limit(MAX_LISTED), Stream.of("and " + more + " more"))
+            .toList();
+  }
+
+  private void addOutages() {
+    Set<String> down = ServiceLocations.wanted(cluster);
+    Set<String> possiblyUp = new HashSet<>();
+    for (Primitive instance : cluster.primitives()) {
+      String name = InstanceIds.stripInstanceNumber(instance.id);
+      List<String> services =
+          instance.role() == Role.PROMOTED
+              ? List.of(name, ServiceLocations.promoted(name))
+              : List.of(name);
+      // A failed instance may still be serving clients, and a connection is reported as a node.
+      if (instance.seen.activeOn.stream().anyMatch(Node::online)
+          || instance.config.remoteConnection()) {
+        services.forEach(down::remove);
+      } else if (unknown.covers(instance)) {
+        possiblyUp.addAll(services);
+      }
+    }
+    List.copyOf(down).forEach(name -> down.remove(ServiceLocations.promoted(name)));
+    RecentCauses causes = RecentCauses.of(state.findings().causes());
+    for (String service : down) {
+      Cause cause = causes.outageOf(service).orElse(null);
+      String fallback =
+          state.settled()
+              ? "see 'rulemaker explain " + service.split(" ", 2)[0] + "'"
+              : "a transition is in progress";
+      String what =
+          possiblyUp.contains(service) || !state.quorate()
+              ? " is not known to be running: "
+              : " is down: ";
+      problems.add(
+          new Problem(
+              ERROR,
+              OUTAGE,
+              service + what + (cause == null ? fallback : cause.because()),
+              List.of(service),
+              List.of(),
+              cause));
+    }
+  }
+
+  private void addSafetyWarnings() {
+    Iterator<DisabledPolicy> disabled = PolicyRecord.of(state.cib()).disabled().iterator();
+    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+      String subject =
+          warning.kind() == SafetyWarning.Kind.POLICY_DISABLED
+              ? disabled.next().file()
+              : warning.node();
+      // The warnings without a subject describe the configuration, such as disabled fencing.
+      problems.add(
+          new Problem(
+              subject == null ? WARNING : ERROR,
+              warning.kind().id(),
+              warning.message(),
+              Stream.ofNullable(subject).toList(),
+              List.of(),
+              null));
+    }
+  }
+
+  private void collect() {
+    if (!unknown.stale()) {
+      addOutages();
+    }
     addIf(state.leader() == null, ERROR, "no-leader", "No leader: no actions are scheduled");
     addIf(!state.quorate(), ERROR, "no-quorum", "No quorum: too few members are connected");
     policies();
-    OperatorHints.of(cluster).forEach(hint -> addIf(true, ERROR, "hint", hint));
+    new StatusHints(state, cluster).problems().forEach(hint -> addIf(true, ERROR, "hint", hint));
     nodes();
     resources();
-    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
-      addIf(true, ERROR, warning.kind().id(), warning.message());
-    }
+    addSafetyWarnings();
+    addFor(nodes(node -> !node.online() && node.pending()), ERROR, "joining", "Joining");
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
-    addFor(links, WARNING, "link-down", "A redundant link is down");
+    addFor(links, ERROR, "link-down", "A redundant link is down");
     witness();
     configuration();
+    List<String> awaited =
+        state.links().stream()
+            .filter(link -> link.awaited() && !link.node().equals(PeerLink.WITNESS))
+            .map(PeerLink::node)
+            .toList();
+    addFor(awaited, ERROR, "unconnected", "Not connected");
     addIf(!state.settled() && state.leader() != null, INFO, "busy", "A transition is in progress");
-    addIf(problems.isEmpty(), OK, "ok", "Healthy: no pending actions");
+    addIf(allClear(), OK, "ok", "Healthy: no pending actions");
     problems.sort(Comparator.comparing(Problem::severity));
     // This notice comes last, because the first entry decides whether the cluster is healthy.
     addFor(NearMissNotices.lines(state), INFO, "near-miss", "Near miss");
-    return problems;
   }
 
   private void witness() {
@@ -99,11 +244,11 @@ final class ProblemList {
             .filter(link -> link.node().equals(PeerLink.WITNESS) && link.awaited())
             .map(link -> link.address() + ": " + link.obstacle())
             .toList();
-    addFor(unreachable, WARNING, "witness-down", "The witness is unreachable");
+    addFor(unreachable, ERROR, "witness-down", "The witness is unreachable");
     VotingText voting = new VotingText(state);
     if (unreachable.isEmpty() && Survival.lacksWitnessVote(voting.state())) {
       List<String> reason = List.of("the witness " + voting.witness());
-      addFor(reason, WARNING, "witness-no-vote", "The witness vote is unavailable");
+      addFor(reason, ERROR, "witness-no-vote", "The witness vote is unavailable");
     }
   }
 
@@ -146,12 +291,12 @@ final class ProblemList {
     List<String> offline = nodes(node -> !node.unclean() && !node.online() && !node.pending());
     addFor(nodes(unknown::contradicts), ERROR, "unknown", "State unknown");
     addFor(offline, ERROR, "offline", "Offline");
-    addFor(nodes(node -> !node.online() && node.pending()), INFO, "joining", "Joining");
+
     List<String> standby = nodes(node -> node.online() && (node.standby() || node.standbyOnFail()));
-    addFor(standby, WARNING, "standby", "In standby", nodeCommand("online", standby));
+    addFor(standby, INFO, "standby", "In standby", nodeCommand("online", standby));
     if (!cluster.options().maintenanceMode) {
       List<String> names = nodes(node -> node.online() && node.maintenance());
-      addFor(names, WARNING, "maintenance", "In maintenance", nodeCommand("ready", names));
+      addFor(names, INFO, "maintenance", "In maintenance", nodeCommand("ready", names));
     }
     lastFencing.values().removeIf(outcome -> !outcome.equals("pending"));
     addFor(List.copyOf(lastFencing.keySet()), WARNING, "fencing", "Fencing in progress");
@@ -177,6 +322,7 @@ final class ProblemList {
         if (primitive.isBlocked()) {
           blocked.add(primitive.id);
         } else if (!mayBeStopped
+            && (primitive.config.fenceDevice() || !primitive.isManaged())
             && !primitive.seen.removed()
             && primitive.seen.activeOn.isEmpty()) {
           stopped.add(primitive.id);
@@ -197,14 +343,14 @@ final class ProblemList {
   private void addFor(
       List<String> subjects, Severity severity, String kind, String message, String... remedy) {
     if (!subjects.isEmpty()) {
-      problems.add(new Problem(severity, kind, message, subjects, List.of(remedy)));
+      problems.add(new Problem(severity, kind, message, subjects, List.of(remedy), null));
     }
   }
 
   private void addIf(
       boolean condition, Severity severity, String kind, String message, String... remedy) {
     if (condition) {
-      problems.add(new Problem(severity, kind, message, List.of(), List.of(remedy)));
+      problems.add(new Problem(severity, kind, message, List.of(), List.of(remedy), null));
     }
   }
 }
