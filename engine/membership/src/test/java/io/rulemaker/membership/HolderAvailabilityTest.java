@@ -298,4 +298,19 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     assertUndisturbed();
     assertEquals(0, cluster.nodesOf("fs").size() + cluster.nodesOf("app").size());
   }
+
+  @Test
+  void runningInstanceIsNotStartedAgainIfProbesAreDisabled() {
+    start(PROMOTED_ON_C + "property enable-startup-probes=false\n");
+    cluster.performed.clear();
+
+    refresh();
+
+    assertUndisturbed();
+    assertTrue(
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .noneMatch(each -> each.resource().equals("db") && each.is(Task.START)));
+    assertEquals(Set.of(), reportedHolders());
+  }
 }

@@ -68,6 +68,11 @@ final class ActionDispatcher {
     this.promises = leader.promises();
   }
 
+  /** Reports an action as refused, without retrying it when a holder is released. */
+  void skip(PerformOperation action) {
+    results.add(action.finished(OperationResult.refused()));
+  }
+
   /** Dispatches an action now, or once it has passed the barrier. */
   void submit(PerformOperation action) {
     // Without quorum nothing can be committed, but a node is listed as long as it runs a resource.

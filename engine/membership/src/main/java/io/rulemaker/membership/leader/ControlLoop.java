@@ -188,7 +188,9 @@ public final class ControlLoop {
     control.observe(effect);
     holders.observe(effect);
     acknowledgements.observe(effect);
-    if (effect instanceof PerformOperation action) {
+    if (effect instanceof PerformOperation action && holders.needsProbeFirst(action)) {
+      dispatcher.skip(action);
+    } else if (effect instanceof PerformOperation action) {
       dispatcher.submit(action);
     } else if (effect instanceof FenceNode action) {
       dispatcher.fence(action);

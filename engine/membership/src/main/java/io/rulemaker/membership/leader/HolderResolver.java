@@ -13,6 +13,7 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
@@ -108,9 +109,23 @@ final class HolderResolver {
     // The result of the action shows the state of the instance, unless the action is refused.
     if (overlooked.containsKey(holder)
         && Holdings.determinesState(request)
+        && !needsProbeFirst(action)
         && dispatcher.obstacles(action).isEmpty()) {
       overlooked.remove(holder);
     }
+  }
+
+  /**
+   * Returns whether an action would start an instance that was last seen running, and appears
+   * stopped only because it has no history and probes are disabled.
+   */
+  boolean needsProbeFirst(PerformOperation action) {
+    OperationRequest request = action.request();
+    Hold hold = overlooked.get(Holder.connected(request.node(), request.resource()));
+    return request.is(Task.START)
+        && hold != null
+        && hold.state() == Hold.State.CONFIRMED
+        && history(request.node(), request.resource()).allMatch(HistoryWriter::isPending);
   }
 
   /** Allows another attempt for every holder. Returns false for any other timer. */
@@ -277,9 +292,14 @@ final class HolderResolver {
   }
 
   private boolean hasHistory(String node, String instance) {
+    return history(node, instance).findAny().isPresent();
+  }
+
+  private Stream<Element> history(String node, String instance) {
     return StatusDocument.stateOf(control.cib(), node).stream()
         .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .anyMatch(history -> instance.equals(history.id()) && history.child("lrm_rsc_op") != null);
+        .filter(history -> instance.equals(history.id()))
+        .flatMap(history -> history.children("lrm_rsc_op").stream());
   }
 
   private void probeOverlooked() {
