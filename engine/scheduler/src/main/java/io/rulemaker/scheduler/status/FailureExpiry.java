@@ -77,6 +77,9 @@ final class FailureExpiry {
         && resource.seen.failureTimeoutMs() > 0) {
       Failures failures = FailCounts.recorded(resource, node);
       cluster.requestRecheckAt(failures.lastFailure() + timeoutSeconds + 1);
+    } else if (!passed && entry.lastFailure() && cluster.options().isRulemakerCluster()) {
+      // A failed probe has no fail count, but can ban its resource until it expires.
+      cluster.requestRecheckAt(changedAt + timeoutSeconds + 1);
     }
     return passed;
   }
