@@ -313,4 +313,34 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
             .noneMatch(each -> each.resource().equals("db") && each.is(Task.START)));
     assertEquals(Set.of(), reportedHolders());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "clone dbs db meta clone-max=1\n"})
+  void frozenMemberDoesNotRestartFormerCloneThatStillRunsElsewhere(String clone) {
+    String frozen = DB + "property no-quorum-policy=freeze\n";
+    start(frozen + "clone dbs db\n");
+    String delayed = frozen + "property transition-delay=60s\n";
+    configure(delayed + "clone dbs db\n");
+    configure(delayed + clone);
+    Stream.of("a", "b", "c", "x").forEach(node -> cluster.machine(node).kill());
+    cluster.machine("c").start();
+    cluster.run(200_000);
+    stopByHand("c");
+
+    cluster.run(200_000);
+
+    assertRunsOn("a", "b", "x");
+  }
+
+  @Test
+  void failedProbeExpiresWithoutAnotherEvent() {
+    start(HOME + "rsc_defaults failure-timeout=60s\n");
+    cluster.virtual.actualState().arm(new AgentFault("db", "c", "probe", 4, false, "", 1));
+    refresh();
+    assertRunsOn("b");
+
+    cluster.run(70_000);
+
+    assertRunsOn("c");
+  }
 }

@@ -45,9 +45,10 @@ public final class ExclusionGuard {
 
   /**
    * The instances that were confirmed active when their stop was dispatched, if no node has joined
-   * or been lost since. No lost node can have taken them over.
+   * or been lost since. No lost node can have taken them over. The value is whether the instance
+   * was started as a clone.
    */
-  private final Set<Holder> restartable = new TreeSet<>();
+  private final Map<Holder, Boolean> restartable = new TreeMap<>();
 
   /**
    * What the leader knows about a node.
@@ -175,7 +176,7 @@ public final class ExclusionGuard {
       if (action.request().is(Task.STOP)
           && hasState(holder, Hold.State.CONFIRMED)
           && holdOf(holder).migrationTarget() == null) {
-        restartable.add(holder);
+        restartable.put(holder, true);
       }
       nodes.get(node).holdings().begin(action);
       arrivalOf(action.request()).ifPresent(arrivals::add);
@@ -190,6 +191,13 @@ public final class ExclusionGuard {
         && report.number() > known.lastReport()
         && report.event() instanceof OperationFinished done) {
       known.holdings().finish(done);
+      if (done.request().is(Task.STOP)) {
+        // The node adds the meta-attributes of the start, which the configuration may no longer
+        // have.
+        restartable.computeIfPresent(
+            Holder.connected(node, done.request().resource()),
+            (holder, old) -> done.request().meta().containsKey("clone_max"));
+      }
       doubted.add(Holder.connected(node, done.request().resource()));
       if (Holdings.determinesState(done)) {
         arrivals.remove(Holder.connected(node, done.request().resource()));
@@ -261,8 +269,16 @@ public final class ExclusionGuard {
     String id = primitive(request);
     boolean held = !holds(lost, id).isEmpty();
     if (isRestart(node, request)) {
-      long holders = nodes.keySet().stream().filter(n -> !holds(n, id).isEmpty()).count();
-      return held && holders >= limit(request, "clone_max");
+      // A node that has not reported may run a surplus instance from before a change of the clone.
+      boolean cloned = restartable.get(Holder.connected(node, request.resource()));
+      Predicate<String> mayHold =
+          name ->
+              !holds(name, id).isEmpty()
+                  || (cloned
+                      && contact(name) == Contact.LOST
+                      && nodes.get(name).instance() == null);
+      return mayHold.test(lost)
+          && nodes.keySet().stream().filter(mayHold).count() >= limit(request, "clone_max");
     }
     // An executor follows only a leader with quorum, so what it reported in this term is complete.
     return held || nodes.get(lost).instance() == null || !excluded.test(lost);
@@ -271,7 +287,7 @@ public final class ExclusionGuard {
   /** Returns whether a request starts an instance on the node on which it was just stopped. */
   public boolean isRestart(String node, OperationRequest request) {
     return request.is(Task.START)
-        && restartable.contains(Holder.connected(node, request.resource()));
+        && restartable.containsKey(Holder.connected(node, request.resource()));
   }
 
   /** Returns the other holders of a resource, if an action would exceed its instance limit. */
