@@ -103,7 +103,7 @@ final class ConvergenceChecker {
                 this::findLaggingExecutor,
                 this::findDivergentReplica,
                 this::findRestriction,
-                this::findFailedStop,
+                () -> findFailedStop(states.get(0).cib()),
                 () -> findBlockingFailure(leading().cib()),
                 this::findMisplacedResource,
                 this::findRunningOrphan,
@@ -252,9 +252,9 @@ final class ConvergenceChecker {
    * Describes the failed stop operations that remain in the history, or returns null if there are
    * none. Unless the node is fenced, a failed stop remains until an operator cleans it up.
    */
-  private String findFailedStop() {
+  static String findFailedStop(Element cib) {
     List<String> failed =
-        states.get(0).cib().descendants("lrm_rsc_op").stream()
+        cib.descendants("lrm_rsc_op").stream()
             .filter(op -> "stop".equals(op.get("operation")) && !"0".equals(op.get("rc-code")))
             .map(
                 op ->

@@ -297,7 +297,8 @@ final class SimulatedOperator {
             undoRestrictions(state);
           }
           StatusView status = StatusView.of(state, cluster.time().nowMs() / 1000);
-          if (!status.cluster().failedOperations.isEmpty()) {
+          if (!status.cluster().failedOperations.isEmpty()
+              || ConvergenceChecker.findFailedStop(state.cib()) != null) {
             cleanUp(true);
           }
           status.uncertainty().holders().forEach(this::followRemedy);
