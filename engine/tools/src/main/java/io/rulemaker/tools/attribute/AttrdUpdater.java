@@ -3,6 +3,7 @@ package io.rulemaker.tools.attribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import java.util.Map;
@@ -106,7 +107,7 @@ public final class AttrdUpdater extends Tool {
     }
     Element cib = call.live().admin().state().cib();
     if (value != null || delete) {
-      String target = TargetNode.name(call, node);
+      String target = KnownNode.canonicalName(cib, TargetNode.name(call, node));
       new LiveAttributes(call.live(), cib)
           .set(new LiveAttributes.Update(target, name, value, set, hidden, delayMs));
     } else if (!refresh && !updateDelay) {
@@ -122,7 +123,8 @@ public final class AttrdUpdater extends Tool {
       throw ExitStatus.CONFIG.exception(
           "Could not query value of %s: attribute does not exist", name);
     }
-    for (String host : all ? values.keySet() : Set.of(TargetNode.name(call, node))) {
+    for (String host :
+        all ? values.keySet() : Set.of(KnownNode.canonicalName(cib, TargetNode.name(call, node)))) {
       String found = values.getOrDefault(host, "");
       output.line("name=\"%s\" host=\"%s\" value=\"%s\"", name, host, found);
       output.xml().add("attribute").set("name", name).set("value", found).set("host", host);

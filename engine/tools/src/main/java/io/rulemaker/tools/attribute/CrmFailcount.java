@@ -93,7 +93,8 @@ public final class CrmFailcount extends AttributeTool {
     if (action == Action.UPDATE && !value.equals("0")) {
       throw ExitStatus.USAGE.exception("a fail count can only be set to 0");
     }
-    String target = TargetNode.name(call, node);
+    String target =
+        KnownNode.canonicalName(call.admin().state().cib(), TargetNode.name(call, node));
     String only = operation == null ? null : HistoryCleared.operation(operation, intervalMs());
     call.admin()
         .apply(

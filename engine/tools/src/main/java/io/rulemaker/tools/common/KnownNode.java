@@ -68,4 +68,11 @@ public record KnownNode(String type, String name, String id) {
         .forEach(node -> nodes.putIfAbsent(node.name(), node));
     return List.copyOf(nodes.values());
   }
+
+  /** Returns the name of a node as the CIB spells it. An unknown name is returned unchanged. */
+  public static String canonicalName(Element cib, String name) {
+    List<String> names =
+        all(cib).stream().map(KnownNode::name).filter(name::equalsIgnoreCase).toList();
+    return names.size() == 1 ? names.get(0) : name;
+  }
 }

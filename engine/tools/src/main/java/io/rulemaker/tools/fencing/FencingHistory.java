@@ -15,7 +15,7 @@ record FencingHistory(List<Reply.Fencing> events, ToolOutput output) {
   static FencingHistory of(Reply.State state, String node, ToolOutput output) {
     return new FencingHistory(
         state.fencings().stream()
-            .filter(event -> node.equals("*") || event.target().equals(node))
+            .filter(event -> node.equals("*") || event.target().equalsIgnoreCase(node))
             .sorted(Comparator.comparingLong(Reply.Fencing::atMs))
             .toList(),
         output);

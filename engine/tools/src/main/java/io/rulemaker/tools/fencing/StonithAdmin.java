@@ -108,7 +108,7 @@ public final class StonithAdmin extends Tool {
     commands.add(
         "-C --confirm NODE",
         "Confirm that a node is down, so that it is treated as fenced.",
-        node -> apply(FencingChanges.confirmDown(node)));
+        node -> apply(FencingChanges.confirmDown(canonicalName(node))));
     commands.add(
         "-H --history NODE|*",
         "Print the fencing history of a node, or of all nodes (*).",
@@ -163,12 +163,13 @@ public final class StonithAdmin extends Tool {
     return ExitStatus.OK;
   }
 
-  private void fence(String node, String action) {
+  private void fence(String requested, String action) {
     long toleranceMs =
         Durations.interval(tolerance)
             .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid tolerance '%s'", tolerance));
     call.process().requireOwnProcess();
     Reply.State state = state();
+    String node = KnownNode.canonicalName(state.cib(), requested);
     long sinceMs = System.currentTimeMillis() - toleranceMs;
     // A node that has rejoined since it was last fenced must be fenced again.
     boolean stillFenced = action.equals("on") || !state.members().contains(node);
@@ -215,7 +216,7 @@ public final class StonithAdmin extends Tool {
   }
 
   private void clearHistory(String node) {
-    apply(FencingChanges.clearHistory(node.equals("*") ? null : node));
+    apply(FencingChanges.clearHistory(node.equals("*") ? null : canonicalName(node)));
     if (!quiet) {
       output.line("cleaning up fencing-history for node %s", node);
     }
@@ -252,7 +253,7 @@ public final class StonithAdmin extends Tool {
               .toList());
       return;
     }
-    Node node = cluster.nodes.named(target);
+    Node node = cluster.nodes.named(canonicalName(target));
     List<Primitive> devices =
         node == null ? List.of() : new FenceDeviceCoverage(cluster).devicesTargeting(node);
     printList(
@@ -275,6 +276,10 @@ public final class StonithAdmin extends Tool {
     }
     String noun = title.endsWith("targets") ? "target" : "device";
     output.line("%d fence %s%s found", names.size(), noun, names.size() == 1 ? "" : "s");
+  }
+
+  private String canonicalName(String node) {
+    return KnownNode.canonicalName(state().cib(), node);
   }
 
   private Reply.State state() {

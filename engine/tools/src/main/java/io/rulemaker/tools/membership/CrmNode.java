@@ -85,7 +85,7 @@ public final class CrmNode extends Tool {
     }
     List<String> names =
         Cibs.nodes(state().cib()).stream()
-            .filter(each -> node.equals(each.get("uname")) || node.equals(each.id()))
+            .filter(each -> node.equalsIgnoreCase(each.get("uname")) || node.equals(each.id()))
             .map(each -> each.get("uname", each.id()))
             .toList();
     if (!names.isEmpty()) {

@@ -100,8 +100,10 @@ public final class Crmadmin extends Tool {
     return admin.state();
   }
 
-  private void printController(String node) {
-    Reply.State state = await(each -> each.members().contains(node));
+  private void printController(String requested) {
+    Reply.State state =
+        await(each -> each.members().stream().anyMatch(requested::equalsIgnoreCase));
+    String node = KnownNode.canonicalName(state.cib(), requested);
     if (!state.members().contains(node)) {
       throw ExitStatus.DISCONNECT.exception("Node %s is not connected", node);
     }

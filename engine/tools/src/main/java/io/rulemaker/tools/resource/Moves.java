@@ -209,7 +209,7 @@ final class Moves {
     return location.id().startsWith("cli-")
         && Dates.parse(Lifetime.end(location), now, ZoneId.systemDefault()).orElse(now) < now
         && (options.resource == null || options.resource.equals(location.get("rsc")))
-        && (options.node == null || options.node.equals(PlacementEdit.nodeOf(location)))
+        && (options.node == null || options.node.equalsIgnoreCase(PlacementEdit.nodeOf(location)))
         && (!promotedOnly || List.of("Promoted", "Master").contains(location.get("role", "")));
   }
 

@@ -36,6 +36,7 @@ class LiveAttributesTest {
     "crm_standby -l reboot -v on, standby, on",
     "attrd_updater -n pingd -U value++, pingd, value++",
     "attrd_updater -n pingd -U value+=INFINITY, pingd, value+=INFINITY",
+    "attrd_updater -N N1 -n pingd -U 7, pingd, 7",
     "attrd_updater -n pingd -p -U 7, pingd, 7"
   })
   void changesTransientAttribute(String line, String name, String value) {
