@@ -184,4 +184,10 @@ class OneValidationTest extends LiveConnectionTest {
   private String write(String name, String text) throws IOException {
     return Files.writeString(files.resolve(name), text).toString();
   }
+
+  @Test
+  void knowsBothNamesOfFenceReaction() {
+    ok("property", "set", "fencing-reaction=panic");
+    assertEquals("panic", ok("property", "get", "fence-reaction").strip());
+  }
 }

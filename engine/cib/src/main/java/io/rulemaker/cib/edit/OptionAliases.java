@@ -17,13 +17,22 @@ public final class OptionAliases {
   private static final Map<String, String> NAME_BY_ALIAS =
       new TreeMap<>(
           Map.of(
-              "fencing-enabled", "stonith-enabled",
-              "fencing-action", "stonith-action",
-              "fencing-timeout", "stonith-timeout",
-              "fencing-max-attempts", "stonith-max-attempts",
-              "fencing-watchdog-timeout", "stonith-watchdog-timeout",
-              "stop-removed-resources", "stop-orphan-resources",
-              "cancel-removed-actions", "stop-orphan-actions"));
+              "fencing-enabled",
+              "stonith-enabled",
+              "fencing-action",
+              "stonith-action",
+              "fencing-timeout",
+              "stonith-timeout",
+              "fencing-max-attempts",
+              "stonith-max-attempts",
+              "fencing-watchdog-timeout",
+              "stonith-watchdog-timeout",
+              "fencing-reaction",
+              "fence-reaction",
+              "stop-removed-resources",
+              "stop-orphan-resources",
+              "cancel-removed-actions",
+              "stop-orphan-actions"));
 
   private OptionAliases() {}
 
