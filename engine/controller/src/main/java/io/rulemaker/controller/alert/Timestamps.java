@@ -2,8 +2,8 @@ package io.rulemaker.controller.alert;
 
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.IsoFields;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,35 +15,11 @@ import java.util.regex.Pattern;
 public final class Timestamps {
   public static final String DEFAULT = "%H:%M:%S.%06N";
 
-  private static final Pattern DIRECTIVE = Pattern.compile("%(?:0?(\\d))?([A-Za-z%])");
-  private static final int NANO_DIGITS = 9;
+  /** The groups are the flags, the width and the conversion. */
+  private static final Pattern DIRECTIVE =
+      Pattern.compile("%([-_0^]*)(\\d{1,2})?[EO]?(:z|[A-Za-z%])");
 
-  /** Maps directives to {@code DateTimeFormatter} patterns. */
-  private static final Map<String, String> PATTERNS =
-      Map.ofEntries(
-          Map.entry("Y", "yyyy"),
-          Map.entry("y", "yy"),
-          Map.entry("m", "MM"),
-          Map.entry("d", "dd"),
-          Map.entry("e", "ppd"),
-          Map.entry("j", "DDD"),
-          Map.entry("H", "HH"),
-          Map.entry("I", "hh"),
-          Map.entry("M", "mm"),
-          Map.entry("S", "ss"),
-          Map.entry("p", "a"),
-          Map.entry("a", "EEE"),
-          Map.entry("A", "EEEE"),
-          Map.entry("b", "MMM"),
-          Map.entry("h", "MMM"),
-          Map.entry("B", "MMMM"),
-          Map.entry("z", "xx"),
-          Map.entry("Z", "zzz"),
-          Map.entry("F", "yyyy-MM-dd"),
-          Map.entry("T", "HH:mm:ss"),
-          Map.entry("R", "HH:mm"),
-          Map.entry("D", "MM/dd/yy"),
-          Map.entry("c", "EEE MMM ppd HH:mm:ss yyyy"));
+  private static final int NANO_DIGITS = 9;
 
   private Timestamps() {}
 
@@ -54,24 +30,52 @@ public final class Timestamps {
         .replaceAll(match -> Matcher.quoteReplacement(directive(match, time)));
   }
 
-  private static String directive(MatchResult matcher, ZonedDateTime time) {
-    String letter = matcher.group(2);
+  private static String directive(MatchResult match, ZonedDateTime time) {
+    String text = convert(match.group(3), time);
+    if (text == null) {
+      return match.group();
+    }
+    String flags = match.group(1);
+    int width = match.group(2) == null ? text.length() : Integer.parseInt(match.group(2));
+    if (match.group(3).equals("N")) {
+      return text.substring(0, Math.min(width, NANO_DIGITS));
+    }
+    boolean zeros = flags.contains("0") || (text.matches("\\d+") && !flags.contains("_"));
+    text = text.replaceFirst("^[0 ]+(?=\\d+$)", "");
+    if (!flags.contains("-")) {
+      text = (zeros ? "0" : " ").repeat(Math.max(0, width - text.length())) + text;
+    }
+    return flags.contains("^") ? text.toUpperCase(Locale.ROOT) : text;
+  }
+
+  /** Returns the text of a conversion in the C locale; null if the conversion is unknown. */
+  private static String convert(String letter, ZonedDateTime time) {
+    int weekday = time.getDayOfWeek().getValue();
     return switch (letter) {
-      case "N" -> {
-        int digits = matcher.group(1) == null ? NANO_DIGITS : Integer.parseInt(matcher.group(1));
-        String nanos = "%09d".formatted(time.getNano());
-        yield nanos.substring(0, Math.max(1, digits));
-      }
-      case "s" -> Long.toString(time.toEpochSecond());
+      case "c" -> format("%a %b %e %T %Y", time);
+      case "x" -> format("%D", time);
+      case "X" -> format("%T", time);
+      case "e" -> format("%_d", time);
+      case "k" -> format("%_H", time);
+      case "l" -> format("%_I", time);
+      case "p" -> format("%^P", time);
+      case "P" -> time.getHour() < 12 ? "am" : "pm";
+      case "u" -> Integer.toString(weekday);
+      case "w" -> Integer.toString(weekday % 7);
+      case "U" -> "%02d".formatted((time.getDayOfYear() + 6 - weekday % 7) / 7);
+      case "W" -> "%02d".formatted((time.getDayOfYear() + 7 - weekday) / 7);
+      case "V" -> "%02d".formatted(time.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR));
+      case "G" -> Integer.toString(time.get(IsoFields.WEEK_BASED_YEAR));
+      case "g" -> format("%G", time).substring(2);
+      case ":z" -> DateTimeFormatter.ofPattern("xxx").format(time);
       case "n" -> "\n";
       case "t" -> "\t";
       case "%" -> "%";
-      default -> {
-        String pattern = PATTERNS.get(letter);
-        yield pattern == null
-            ? matcher.group()
-            : DateTimeFormatter.ofPattern(pattern, Locale.ROOT).format(time);
-      }
+      // Java's formatter has the same conversions for these letters.
+      default ->
+          "aAbBCdDFhHIjmMNrRsSTyYzZ".contains(letter)
+              ? String.format(Locale.US, "%t" + letter, time)
+              : null;
     };
   }
 }

@@ -23,6 +23,10 @@ class TimestampsTest {
         "%Y%m%d%y%j | 2026030526064",
         "%a %b %e %I %p | Thu Mar  5 07 AM",
         "%s | 1772690889",
+        "%x %X, %r | 03/05/26 07:08:09, 07:08:09 AM",
+        "%c | Thu Mar  5 07:08:09 2026",
+        "%-d.%_m.%k %^a %P %4d %Ey %:z | 5. 3. 7 THU am 0005 26 +01:00",
+        "%G-%V-%u %g %U %W %w %C | 2026-10-4 26 09 09 4 20",
         "100%% at %H, not %Q | 100% at 07, not %Q"
       })
   void formatsTimeWithConfiguredDirectives(String format, String text) {
