@@ -81,7 +81,7 @@ public final class CamelClusterLink implements ClusterLink {
         return reason;
       }
     }
-    return new LinkException(
+    return LinkException.temporary(
         "cannot open the link to the other members: " + thrown.getMessage(), thrown);
   }
 

@@ -43,6 +43,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@code cluster} command, which sets up a host as a cluster member. */
 class ClusterCommandTest {
@@ -542,5 +544,41 @@ class ClusterCommandTest {
   @Test
   void restoreValidatesTheConfigurationBeforeItWrites() throws Exception {
     assertNothingIsRestored(craftedBackup("document", "corrupt"), ExitCodes.BAD_INPUT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[fd77::1]:7800", "[fd77::1]", "fd77::1", "FD77:0:0:0:0:0:0:1"})
+  void initAcceptsIpv6Address(String address) throws Exception {
+    String data = "--data=" + directory.resolve("other");
+    assertEquals(
+        ExitCodes.OK,
+        run("a", "init", "shop", "a=" + address + ",fe80::1%eth9", "--node=a", data),
+        () -> err.toString());
+    assertEquals(
+        List.of("[fd77::1]:7800", "[fe80::1%eth9]:7800"),
+        NodeConfigReader.read(config("a")).addresses());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"[fd77::1", "fd77:::1", "[fd77::1]7800", "host:70000", "host:x", ":7800", "a b"})
+  void initRejectsInvalidAddress(String address) {
+    String data = "--data=" + directory.resolve("other");
+    assertEquals(ExitCodes.USAGE, run("a", "init", "shop", "a=" + address, "--node=a", data));
+    assertFalse(Files.exists(config("a")));
+  }
+
+  @Test
+  void initAcceptsIpv6Broker() throws Exception {
+    run(
+        "a",
+        "init",
+        "shop",
+        "a",
+        "--node=a",
+        "--bootstrap=[fd77::9]:9092",
+        "--data=" + directory.resolve("other"));
+    assertEquals(
+        "[fd77::9]:9092", ((Bus.Kafka) NodeConfigReader.read(config("a")).bus()).bootstrap());
   }
 }

@@ -1,48 +1,98 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
 
 /** Parses and formats node addresses as they appear in the configuration. */
-final class Addresses {
-  private static final Pattern HOST_AND_PORT = Pattern.compile("(.+):(\\d{1,5})");
+public final class Addresses {
 
   private Addresses() {}
 
-  /** Parses and resolves {@code host:port}. The label names the address in error messages. */
+  /**
+   * Parses {@code host:port}, and tries to resolve it. The label names the address in error
+   * messages.
+   */
   private static InetSocketAddress parse(String label, String text) throws LinkException {
-    Matcher parts = HOST_AND_PORT.matcher(text);
-    int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
-    if (port < 1 || port > 65_535) {
+    InetSocketAddress address;
+    try {
+      address = HostPort.parse(text).resolve();
+    } catch (IllegalArgumentException e) {
+      address = null;
+    }
+    if (address == null || address.getPort() == 0) {
       throw new LinkException("invalid " + label + ": '" + text + "'; expected host:port", null);
     }
-    try {
-      return new InetSocketAddress(InetAddress.getByName(parts.group(1)), port);
-    } catch (UnknownHostException e) {
-      throw new LinkException(
-          "cannot resolve %s: '%s'; specify an IP address or fix name resolution"
-              .formatted(label, text),
-          e);
-    }
+    return address;
   }
 
   static List<InetSocketAddress> parse(String label, List<String> texts) throws LinkException {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String text : texts) {
-      addresses.add(parse(label, text));
+      InetSocketAddress address = parse(label, text);
+      if (address.isUnresolved()) {
+        throw LinkException.temporary(
+            "cannot resolve %s: '%s'; specify an IP address or fix name resolution"
+                .formatted(label, text),
+            null);
+      }
+      addresses.add(address);
     }
     return addresses;
   }
 
-  /** Parses and resolves the addresses of another node. */
-  static List<InetSocketAddress> ofNode(String node, List<String> texts) throws LinkException {
-    return parse("address of node '" + node + "'", texts);
+  /** Resolves the addresses of another node, up to the first link for which that fails. */
+  static List<InetSocketAddress> resolvable(List<String> texts) {
+    try {
+      return texts.stream()
+          .map(text -> HostPort.parse(text).resolve())
+          .takeWhile(address -> !address.isUnresolved())
+          .toList();
+    } catch (IllegalArgumentException e) {
+      return List.of();
+    }
+  }
+
+  /** Resolves the addresses of this node, and checks that the members could connect to them. */
+  static List<InetSocketAddress> own(
+      String node, List<String> texts, Map<String, List<String>> members) throws LinkException {
+    List<InetSocketAddress> own = parse("address of this node", texts);
+    for (Map.Entry<String, List<String>> peer : members.entrySet()) {
+      List<InetSocketAddress> theirs = new ArrayList<>();
+      for (String text : peer.getValue()) {
+        theirs.add(parse("address of node '" + peer.getKey() + "'", text));
+      }
+      requireSameNetwork(node, own, peer.getKey(), theirs);
+    }
+    return own;
+  }
+
+  /** Throws unless a node can use at least one of its addresses now. An executor needs no port. */
+  public static void requireUsable(
+      String node, List<String> texts, Map<String, List<String>> members, boolean isExecutor)
+      throws LinkException {
+    for (InetSocketAddress address : own(node, texts, members)) {
+      try (ServerSocket socket = new ServerSocket()) {
+        socket.bind(isExecutor ? new InetSocketAddress(address.getAddress(), 0) : address);
+        return;
+      } catch (IOException e) {
+        // Another link may be usable.
+      }
+    }
+    throw cannotListen(texts, null);
+  }
+
+  static LinkException cannotListen(List<String> own, Throwable cause) {
+    return LinkException.temporary(
+        "cannot listen on '%s': the address is in use, or does not belong to this host"
+            .formatted(String.join(", ", own)),
+        cause);
   }
 
   /**
@@ -54,10 +104,14 @@ final class Addresses {
       throws LinkException {
     for (int link = 0; link < Math.min(own.size(), theirs.size()); link++) {
       boolean ownIsLocal = own.get(link).getAddress().isLoopbackAddress();
-      if (ownIsLocal != theirs.get(link).getAddress().isLoopbackAddress()) {
+      InetAddress other = theirs.get(link).getAddress();
+      // Until DNS works, the name of this host can resolve to a loopback address.
+      boolean isName =
+          !own.get(link).getHostString().equals(own.get(link).getAddress().getHostAddress());
+      if (other == null ? ownIsLocal && isName : ownIsLocal != other.isLoopbackAddress()) {
         InetSocketAddress local = ownIsLocal ? own.get(link) : theirs.get(link);
         String name = ownIsLocal ? node : peer;
-        throw new LinkException(
+        throw LinkException.temporary(
             ("address of node '%s' resolves to '%s', which other hosts cannot reach; specify its"
                     + " IP address, or remove '%s' from the '%s' line in /etc/hosts")
                 .formatted(name, text(local), name, local.getAddress().getHostAddress()),
@@ -68,7 +122,6 @@ final class Addresses {
 
   /** Returns {@code host:port}. */
   static String text(InetSocketAddress address) {
-    String host = address.getAddress().getHostAddress();
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+    return HostPort.of(address).toString();
   }
 }

@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,8 +72,8 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     this.sessions = new ExecutorSessions(this, detector, isMember);
   }
 
-  /** Begins to connect, given the resolved addresses of the members. */
-  abstract void start(Map<String, List<InetSocketAddress>> members) throws LinkException;
+  /** Begins to connect. */
+  abstract void start() throws LinkException;
 
   /** Disconnects, even if {@link #start} has failed. */
   abstract void stop();
@@ -96,13 +95,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
               .formatted(settings.lossDetectionMs(), LossDetection.MIN_MS),
           null);
     }
-    addresses = Addresses.parse("address of this node", settings.addresses());
-    Map<String, List<InetSocketAddress>> members = new LinkedHashMap<>();
-    for (Map.Entry<String, List<String>> peer : settings.peers().entrySet()) {
-      List<InetSocketAddress> theirs = Addresses.ofNode(peer.getKey(), peer.getValue());
-      Addresses.requireSameNetwork(settings.node(), addresses, peer.getKey(), theirs);
-      members.put(peer.getKey(), theirs);
-    }
+    addresses = Addresses.own(settings.node(), settings.addresses(), settings.peers());
     NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
     authenticator = new MessageAuthenticator(identity);
     // This also compiles the elliptic curve code before all members begin their handshakes.
@@ -110,7 +103,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     keys = new KeyExchange(identity, authenticator);
     sockets = new TlsSockets(identity, sessions::accept);
     this.arrivalListener = arrivalListener;
-    start(members);
+    start();
     keys.start(this::announce, this::poll, () -> arrivalListener.accept(new Arrival.Removed()));
   }
 
@@ -119,7 +112,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     try {
       heartbeats = new HeartbeatLoop(detector, own, authenticator);
     } catch (IOException e) {
-      throw new LinkException("cannot start the failure detector: " + e.getMessage(), e);
+      throw LinkException.temporary("cannot start the failure detector: " + e.getMessage(), e);
     }
     heartbeats.start();
   }

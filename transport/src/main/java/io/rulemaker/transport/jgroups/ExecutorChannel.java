@@ -1,6 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.LinkSettings;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class ExecutorChannel extends DirectChannel {
   }
 
   @Override
-  void start(Map<String, List<InetSocketAddress>> members) throws LinkException {
+  void start() throws LinkException {
     startHeartbeats(
         addresses.stream().map(own -> new InetSocketAddress(own.getAddress(), 0)).toList());
     presenceChanged();
@@ -94,7 +95,7 @@ public final class ExecutorChannel extends DirectChannel {
   private long connect(Link link, List<String> theirs) {
     boolean reached = false;
     try (Socket socket = sockets.createSocketTo(link.member())) {
-      InetSocketAddress address = Addresses.ofNode(link.member(), theirs).get(link.number());
+      InetSocketAddress address = HostPort.parse(theirs.get(link.number())).resolve();
       socket.bind(new InetSocketAddress(addresses.get(link.number()).getAddress(), 0));
       socket.connect(address, JGroupsStack.CONNECT_TIMEOUT_MS);
       reached = true;
@@ -103,7 +104,7 @@ public final class ExecutorChannel extends DirectChannel {
       sessions.connect(link.member(), link.number(), socket, own, theirs);
       failures.remove(link);
       return RETRY_MS;
-    } catch (IOException | LinkException e) {
+    } catch (IOException | IllegalArgumentException e) {
       failures.put(link, LinkFailures.text(e));
       return reached ? HANDSHAKE_RETRY_MS : RETRY_MS;
     }

@@ -7,11 +7,12 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jgroups.Address;
@@ -21,6 +22,7 @@ import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.util.TimeScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,10 +31,21 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(JGroupsChannel.class);
 
   private static final long LEAVE_TIMEOUT_MS = 2_000;
+  private static final long RESOLVE_INTERVAL_MS = 5_000;
 
   private final LinkDirectory directory = new LinkDirectory();
   private final LinkFailures failures = new LinkFailures();
   private final ViewTracker tracker = new ViewTracker();
+
+  /** Orders the lookups, which can block and so must not hold the lock of the link reports. */
+  private final Object resolveLock = new Object();
+
+  /** The last known addresses of each member, which omit links whose names have never resolved. */
+  private final Map<String, List<InetSocketAddress>> resolved = new ConcurrentHashMap<>();
+
+  /** The addresses as configured at the last lookup. */
+  private Map<String, List<String>> lookedUp = Map.of();
+
   private volatile JChannel channel;
   private volatile Map<String, Address> members = Map.of();
 
@@ -41,16 +54,15 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
   }
 
   @Override
-  void start(Map<String, List<InetSocketAddress>> configured) throws LinkException {
-    configured.forEach(directory::learn);
-    sockets.setMemberHosts(hosts(configured));
+  void start() throws LinkException {
+    resolvePeers(peers);
 
     try {
       channel =
           JGroupsStack.channel(
               new RedundantTransport(addresses, directory, failures),
-              initialHosts(configured),
-              configured.keySet(),
+              initialHosts(),
+              peers.keySet(),
               sockets,
               detector);
       channel.setName(settings.node());
@@ -59,20 +71,26 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
       mergeGrace().setExpiryListener(this::reportMembers);
       channel.connect(settings.cluster());
       startHeartbeats(addresses);
+      timer()
+          .scheduleWithFixedDelay(
+              this::findMissingPeers,
+              RESOLVE_INTERVAL_MS,
+              RESOLVE_INTERVAL_MS,
+              TimeUnit.MILLISECONDS);
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw joinFailure(e);
     }
   }
 
-  private Set<InetSocketAddress> initialHosts(Map<String, List<InetSocketAddress>> configured) {
+  private Set<InetSocketAddress> initialHosts() {
     Set<InetSocketAddress> firsts = new LinkedHashSet<>(Set.of(addresses.get(0)));
-    configured.values().forEach(theirs -> firsts.add(theirs.get(0)));
+    resolved.values().forEach(theirs -> firsts.add(theirs.get(0)));
     return firsts;
   }
 
-  private static Set<InetAddress> hosts(Map<String, List<InetSocketAddress>> configured) {
-    return configured.values().stream()
+  private Set<InetAddress> hosts() {
+    return resolved.values().stream()
         .flatMap(List::stream)
         .map(InetSocketAddress::getAddress)
         .collect(Collectors.toSet());
@@ -80,7 +98,18 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
 
   @Override
   public void know(Map<String, List<String>> others) {
-    channel.getProtocolStack().getTransport().getTimer().execute(() -> updatePeers(others));
+    peers = Map.copyOf(others);
+    timer()
+        .execute(
+            () -> {
+              updateDiscovery();
+
+              reportLinks();
+            });
+  }
+
+  private TimeScheduler timer() {
+    return channel.getProtocolStack().getTransport().getTimer();
   }
 
   @Override
@@ -91,45 +120,73 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
     }
   }
 
-  private synchronized void updatePeers(Map<String, List<String>> others) {
-    Map<String, List<InetSocketAddress>> resolved = new LinkedHashMap<>();
-    for (Map.Entry<String, List<String>> peer : others.entrySet()) {
-      try {
-        List<InetSocketAddress> theirs = Addresses.ofNode(peer.getKey(), peer.getValue());
-        if (!peer.getValue().equals(peers.get(peer.getKey()))) {
-          directory.putAddresses(peer.getKey(), theirs);
-        }
-        resolved.put(peer.getKey(), theirs);
-      } catch (LinkException e) {
-        LOG.warn("Cannot connect to member '{}': {}", peer.getKey(), e.getMessage());
+  private void findMissingPeers() {
+    if (peers.keySet().stream().anyMatch(this::needsLookup)) {
+      updateDiscovery();
+    }
+  }
+
+  /** A name may resolve only later, or to another address when its host returns. */
+  private boolean needsLookup(String peer) {
+    return !members.containsKey(peer)
+        || resolvedLinks(peer) < peers.getOrDefault(peer, List.of()).size();
+  }
+
+  private int resolvedLinks(String peer) {
+    return resolved.getOrDefault(peer, List.of()).size();
+  }
+
+  private void updateDiscovery() {
+    synchronized (resolveLock) {
+      Map<String, List<String>> configured = peers;
+      if (!configured.equals(lookedUp)) {
+        channel
+            .getProtocolStack()
+            .<AdaptiveMerge>findProtocol(AdaptiveMerge.class)
+            .setMembers(configured.keySet());
+      }
+      if (resolvePeers(configured)) {
+        channel
+            .getProtocolStack()
+            .<TCPPING>findProtocol(TCPPING.class)
+            .setInitialHosts(initialHosts());
       }
     }
-    peers = Map.copyOf(others);
-    sockets.setMemberHosts(hosts(resolved));
-    TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
-    discovery.setInitialHosts(initialHosts(resolved));
-    AdaptiveMerge merge = channel.getProtocolStack().findProtocol(AdaptiveMerge.class);
-    merge.setMembers(peers.keySet());
-    reportLinks();
+  }
+
+  /** Looks up the addresses of the members, and returns whether any has changed. */
+  private boolean resolvePeers(Map<String, List<String>> configured) {
+    Map<String, List<InetSocketAddress>> before = Map.copyOf(resolved);
+    resolved.keySet().removeIf(peer -> !lookedUp.get(peer).equals(configured.get(peer)));
+    lookedUp = configured;
+    configured.forEach(
+        (peer, texts) -> {
+          List<InetSocketAddress> theirs =
+              needsLookup(peer) ? Addresses.resolvable(texts) : List.of();
+          if (theirs.size() >= Math.max(1, resolvedLinks(peer))
+              && !theirs.equals(resolved.put(peer, theirs))) {
+            directory.putAddresses(peer, theirs);
+          }
+        });
+    sockets.setMemberHosts(hosts());
+    return !resolved.equals(before);
   }
 
   @Override
   String failure(String member, int link) {
-    return failures.text(directory.identity(member), link);
+    return link >= resolvedLinks(member)
+        ? LinkFailures.UNRESOLVED
+        : failures.text(directory.identity(member), link);
   }
 
   private LinkException joinFailure(Exception thrown) {
     String own = String.join(", ", settings.addresses());
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof BindException) {
-        return new LinkException(
-            "cannot listen on '"
-                + own
-                + "': the address is in use, or does not belong to this host",
-            thrown);
+        return Addresses.cannotListen(settings.addresses(), thrown);
       }
     }
-    return new LinkException(
+    return LinkException.temporary(
         "cannot join the cluster from '" + own + "': " + thrown.getMessage(), thrown);
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,8 @@ import org.jgroups.Address;
 
 /** Records why the last attempt to reach a member on each link failed, for display to operators. */
 final class LinkFailures {
+  static final String UNRESOLVED = "the host name cannot be resolved";
+
   private final Map<LinkId, String> latest = new ConcurrentHashMap<>();
 
   private record LinkId(Address member, int link) {}
@@ -40,6 +43,9 @@ final class LinkFailures {
   /** Describes why a connection has failed. */
   static String text(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnknownHostException) {
+        return UNRESOLVED;
+      }
       if (cause instanceof ConnectException && !isTimeoutError(cause)) {
         return "connection refused: the node service is not listening";
       }

@@ -1,10 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.Address;
 import org.jgroups.util.ExtendedUUID;
@@ -23,10 +20,7 @@ final class NodeAddress {
 
   static Address of(String node, List<InetSocketAddress> addresses) {
     ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
-    List<String> texts =
-        addresses.stream()
-            .map(each -> each.getAddress().getHostAddress() + "/" + each.getPort())
-            .toList();
+    List<String> texts = addresses.stream().map(Addresses::text).toList();
     address.put(LINKS, bytes(String.join(",", texts)));
     return address;
   }
@@ -48,19 +42,6 @@ final class NodeAddress {
   /** Returns the addresses of the node; empty if the node did not send them. */
   static List<InetSocketAddress> addresses(Address address) {
     String text = text(address, LINKS);
-    List<InetSocketAddress> addresses = new ArrayList<>();
-    if (text == null) {
-      return addresses;
-    }
-    for (String each : text.split(",")) {
-      int slash = each.lastIndexOf('/');
-      try {
-        InetAddress host = InetAddress.getByName(each.substring(0, slash));
-        addresses.add(new InetSocketAddress(host, Integer.parseInt(each.substring(slash + 1))));
-      } catch (UnknownHostException | RuntimeException e) {
-        return List.of(); // The format is from a different version.
-      }
-    }
-    return addresses;
+    return text == null ? List.of() : Addresses.resolvable(List.of(text.split(",")));
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -85,10 +86,7 @@ record BrokerProbe(KafkaSettings settings) {
   }
 
   private static InetSocketAddress endpoint(String address) throws IOException {
-    int colon = address.lastIndexOf(':');
-    String host = address.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", "");
-    InetSocketAddress endpoint =
-        new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1)));
+    InetSocketAddress endpoint = HostPort.parse(address).resolve();
     if (endpoint.isUnresolved()) {
       throw new IOException("no such host");
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.witness;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,8 +13,6 @@ import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -30,21 +29,15 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   public static final int PORT = 7820;
 
   private static final int FINGERPRINT_BYTES = 16;
-  private static final Pattern ADDRESS_PATTERN =
-      Pattern.compile("(\\[[^\\]]+]|[^:/\\s]+)(?::(\\d{1,5}))?(?:/([0-9a-f]{32}))?");
 
   /** Parses an address with optional port and fingerprint; throws if it is invalid. */
   public static WitnessAddress parse(String text) {
-    Matcher parts = ADDRESS_PATTERN.matcher(text);
-    if (!parts.matches()) {
-      throw new IllegalArgumentException(
-          "invalid witness address '" + text + "'; expected HOST or HOST:PORT");
+    String[] parts = text.split("/(?=[0-9a-f]{32}$)", 2);
+    HostPort address = HostPort.parse(parts[0], PORT);
+    if (address.port() == 0) {
+      throw new IllegalArgumentException("invalid port 0; expected 1 to 65535");
     }
-    int port = parts.group(2) == null ? PORT : Integer.parseInt(parts.group(2));
-    if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("invalid port " + port + "; expected 1 to 65535");
-    }
-    return new WitnessAddress(parts.group(1).replaceAll("[\\[\\]]", ""), port, parts.group(3));
+    return new WitnessAddress(address.host(), address.port(), parts.length == 1 ? null : parts[1]);
   }
 
   public static String fingerprint(X509Certificate certificate) {
@@ -126,6 +119,6 @@ public record WitnessAddress(String host, int port, String fingerprint) {
 
   /** Returns {@code HOST:PORT}. */
   public String where() {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    return new HostPort(host, port).toString();
   }
 }

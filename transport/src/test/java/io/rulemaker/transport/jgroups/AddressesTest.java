@@ -34,4 +34,17 @@ class AddressesTest {
     assertDoesNotThrow(() -> check("10.0.0.1:7800", "10.0.0.2:7800"));
     assertDoesNotThrow(() -> check("127.0.0.1:7800", "127.0.0.1:7801"));
   }
+
+  @Test
+  void unresolvedPeerIsAcceptedUnlessOwnNameResolvesToLoopback() throws LinkException {
+    List<InetSocketAddress> peer = List.of(InetSocketAddress.createUnresolved("web2", 7800));
+    Addresses.requireSameNetwork(
+        "web1", Addresses.resolvable(List.of("10.0.0.1:7800")), "web2", peer);
+    List<InetSocketAddress> local = Addresses.resolvable(List.of("localhost:7800"));
+    assertTrue(
+        assertThrows(
+                LinkException.class,
+                () -> Addresses.requireSameNetwork("web1", local, "web2", peer))
+            .isTemporary());
+  }
 }

@@ -106,13 +106,13 @@ class ExecutorChannelTest {
   @Test
   void executorCannotJoinTheGroupOfTheMembers() throws Exception {
     Node a = start("a", members());
-    List<InetSocketAddress> own = Addresses.ofNode("x", addresses.get(2));
+    List<InetSocketAddress> own = Addresses.resolvable(addresses.get(2));
     try (TestStacks stacks = new TestStacks()) {
       JChannel intruder =
           stacks.channel(
               "x",
               own.get(0),
-              Addresses.ofNode("a", addresses.get(0)),
+              Addresses.resolvable(addresses.get(0)),
               members().keySet(),
               keys.identity("x"),
               LOSS_DETECTION_MS);

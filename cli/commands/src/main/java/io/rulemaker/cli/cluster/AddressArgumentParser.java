@@ -2,9 +2,9 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.membership.Command.MemberAddress;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class AddressArgumentParser {
     }
     List<String> addresses = new ArrayList<>();
     for (String address : (typed.isEmpty() ? lookUp(name) : typed).split(",")) {
-      addresses.add(address.matches(".*:\\d+") ? address : address + ":" + port);
+      addresses.add(parse(address, port).toString());
     }
     return addresses;
   }
@@ -48,14 +48,17 @@ final class AddressArgumentParser {
   }
 
   /** Parses {@code HOST:PORT}. */
-  static InetSocketAddress socket(String text) {
-    int colon = text.lastIndexOf(':');
-    if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-      throw INVALID_ARGUMENT.exception("Invalid address '%s': expected HOST:PORT.", text);
+  static HostPort parse(String text) {
+    return parse(text, -1);
+  }
+
+  private static HostPort parse(String text, int defaultPort) {
+    try {
+      return HostPort.parse(text, defaultPort);
+    } catch (IllegalArgumentException e) {
+      throw INVALID_ARGUMENT.exception(
+          e, "Invalid address '%s': expected HOST:PORT or [IPv6]:PORT.", text);
     }
-    return new InetSocketAddress(
-        text.substring(0, colon).replaceAll("[\\[\\]]", ""),
-        Integer.parseInt(text.substring(colon + 1)));
   }
 
   private static String lookUp(String name) {

@@ -16,6 +16,7 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.Arguments;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
@@ -115,7 +116,7 @@ public final class InviteCommand implements Callable<Integer> {
     output.rejectXml();
     long validityMs = Arguments.durationMs("--for", time);
     if (listen != null) {
-      AddressArgumentParser.socket(listen);
+      AddressArgumentParser.parse(listen);
     }
     if (now) {
       HostProgram.requireService(cluster);
@@ -237,14 +238,12 @@ public final class InviteCommand implements Callable<Integer> {
    */
   private void invite(NodeConfig config, List<Invitation.Guest> guests, long validityMs) {
     HostKeys keys = new HostKeys(config);
-    String address = listen == null ? host(config) + ":" + PORT : listen;
+    HostPort address = listen == null ? new HostPort(host(config), PORT) : HostPort.parse(listen);
     try (Invitation invitation =
         new Invitation(
-            AddressArgumentParser.socket(address),
-            config.port(),
-            (guest, key) -> enroll(keys, guest, key))) {
+            address.resolve(), config.port(), (guest, key) -> enroll(keys, guest, key))) {
       // Port 0 means any free port, so print the port that was bound.
-      String bound = address.replaceFirst("\\d+$", "") + invitation.port();
+      HostPort bound = new HostPort(address.host(), invitation.port());
       ObjectNode json = Invitation.JSON.createObjectNode().put("cluster", config.cluster());
       for (Invitation.Guest guest : guests) {
         JoinCode code = invitation.invite(guest, files(config, guest));
@@ -280,7 +279,7 @@ public final class InviteCommand implements Callable<Integer> {
   private static String host(NodeConfig config) {
     return config.addresses().isEmpty()
         ? ClusterCommand.hostName()
-        : config.addresses().get(0).replaceFirst(":\\d+$", "");
+        : HostPort.parse(config.addresses().get(0)).host();
   }
 
   private static KeyList enroll(HostKeys keys, Invitation.Guest guest, byte[] publicKey) {

@@ -39,7 +39,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
    *     rejects the code
    */
   static InvitedHost ask(String host, JoinCode code, PublicKey key) {
-    InetSocketAddress where = AddressArgumentParser.socket(host);
+    InetSocketAddress where = AddressArgumentParser.parse(host).resolve();
     try (SSLSocket socket =
         (SSLSocket)
             PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {

@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.config.Bus;
@@ -87,6 +88,9 @@ public final class JoinCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     output.rejectXml();
     // Fail before the single-use code is redeemed.
+    if (addresses != null) {
+      addresses.forEach(AddressArgumentParser::parse);
+    }
     NodeConfig existing = Files.exists(cluster.file()) ? cluster.config() : null;
     if (existing != null && Files.exists(existing.key())) {
       throw ClusterFiles.exists(cluster.file());
@@ -172,7 +176,9 @@ public final class JoinCommand implements Callable<Integer> {
     }
     int port = invited.welcome().port();
     List<String> detected =
-        port == 0 ? List.of() : List.of(invited.address().getHostAddress() + ":" + port);
+        port == 0
+            ? List.of()
+            : List.of(new HostPort(invited.address().getHostAddress(), port).toString());
     return "%s\nrole: %s\naddress: %s"
         .formatted(
             name, guest.role(), ClusterFiles.addresses(addresses == null ? detected : addresses));
@@ -209,7 +215,7 @@ public final class JoinCommand implements Callable<Integer> {
    */
   private void warnIfNotLocal(List<String> addresses, String remedy) {
     for (String address : addresses) {
-      String name = address.substring(0, address.lastIndexOf(':'));
+      String name = HostPort.parse(address).host();
       try {
         InetAddress resolved = InetAddress.getByName(name);
         if (!resolved.isAnyLocalAddress() && NetworkInterface.getByInetAddress(resolved) == null) {

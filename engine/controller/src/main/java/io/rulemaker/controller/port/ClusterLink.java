@@ -88,8 +88,21 @@ public interface ClusterLink extends AutoCloseable {
   final class LinkException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private boolean temporary;
+
     public LinkException(String message, Throwable cause) {
       super(message, cause);
+    }
+
+    /** Creates a failure that can end without a change to the node's configuration. */
+    public static LinkException temporary(String message, Throwable cause) {
+      LinkException failure = new LinkException(message, cause);
+      failure.temporary = true;
+      return failure;
+    }
+
+    public boolean isTemporary() {
+      return temporary;
     }
   }
 }

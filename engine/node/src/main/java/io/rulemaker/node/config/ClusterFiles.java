@@ -72,12 +72,18 @@ log-level: info
 
   /** Formats a node's addresses for {@code node.yaml}. */
   public static String addresses(List<String> addresses) {
-    return addresses.size() == 1 ? addresses.get(0) : "[" + String.join(", ", addresses) + "]";
+    List<String> values = addresses.stream().map(ClusterFiles::quoted).toList();
+    return values.size() == 1 ? values.get(0) : values.toString();
+  }
+
+  /** Quotes an IPv6 address, whose brackets would denote a list in YAML. */
+  private static String quoted(String address) {
+    return address.contains("[") ? "'" + address + "'" : address;
   }
 
   private static String busYaml(Bus.Kafka kafka) {
     StringBuilder text = new StringBuilder("# Members communicate through these brokers.\n");
-    text.append("bus:\n  kafka:\n    bootstrap: ").append(kafka.bootstrap());
+    text.append("bus:\n  kafka:\n    bootstrap: ").append(quoted(kafka.bootstrap()));
     text.append("\n    replication: ").append(kafka.replication()).append('\n');
     if (!kafka.properties().isEmpty()) {
       text.append("    properties:\n");

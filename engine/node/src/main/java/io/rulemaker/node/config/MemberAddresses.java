@@ -1,6 +1,7 @@
 package io.rulemaker.node.config;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.Members;
@@ -16,8 +17,6 @@ import java.util.Objects;
 final class MemberAddresses {
   /** The maximum number of links between members, the same as in Corosync. */
   private static final int MAX_LINKS = 8;
-
-  private static final int MAX_PORT = 65_535;
 
   /** The {@code members} section as written: a map of names to addresses, or a list of names. */
   record Written(Map<String, List<String>> addresses) {
@@ -84,10 +83,10 @@ final class MemberAddresses {
   static void checkAddresses(YamlFile yaml, String pointer, List<String> addresses)
       throws YamlException {
     for (String address : addresses) {
-      if (address == null
-          || !address.matches("\\S+:\\d{1,5}")
-          || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
-        throw yaml.error(pointer, "invalid address '" + address + "'; expected host:port");
+      try {
+        HostPort.parse(String.valueOf(address));
+      } catch (IllegalArgumentException e) {
+        throw yaml.error(pointer, e.getMessage());
       }
     }
     if (addresses.size() > MAX_LINKS) {

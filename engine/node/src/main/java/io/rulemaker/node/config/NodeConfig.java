@@ -1,12 +1,12 @@
 package io.rulemaker.node.config;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.node.https.HttpsSettings;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -103,7 +103,7 @@ public record NodeConfig(
 
   /** Returns the port on which this node listens for other nodes, or 0 if it has no address. */
   public int port() {
-    return addresses().isEmpty() ? 0 : Integer.parseInt(addresses().get(0).replaceFirst(".*:", ""));
+    return addresses().isEmpty() ? 0 : HostPort.parse(addresses().get(0)).port();
   }
 
   /** Returns the number of links between members; 0 if the bus needs no member addresses. */
@@ -115,8 +115,7 @@ public record NodeConfig(
   public Set<InetAddress> hosts() {
     return members.values().stream()
         .flatMap(List::stream)
-        .map(address -> address.substring(0, address.lastIndexOf(':')))
-        .map(host -> new InetSocketAddress(host, 0).getAddress())
+        .map(address -> HostPort.parse(address).resolve().getAddress())
         .filter(Objects::nonNull)
         .collect(Collectors.toSet());
   }
@@ -131,7 +130,7 @@ public record NodeConfig(
       // Clients cannot connect by a name that does not resolve.
     }
     Stream.concat(addresses().stream(), http.listen().stream())
-        .map(address -> address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", ""))
+        .map(address -> HostPort.parse(address).host())
         .filter(host -> !host.equals("0.0.0.0") && !host.equals("::"))
         .forEach(names::add);
     names.addAll(List.of("localhost", "127.0.0.1"));

@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
@@ -141,9 +142,9 @@ public final class HttpsService implements AutoCloseable {
 
       SslConnectionFactory ssl = new SslConnectionFactory(tls.factory(), connections.getProtocol());
       ServerConnector connector = new ServerConnector(jetty, 1, 1, ssl, connections);
-      int colon = address.lastIndexOf(':');
-      connector.setHost(InetAddress.getByName(address.substring(0, colon)).getHostAddress());
-      connector.setPort(Integer.parseInt(address.substring(colon + 1)));
+      HostPort listen = HostPort.parse(address);
+      connector.setHost(InetAddress.getByName(listen.host()).getHostAddress());
+      connector.setPort(listen.port());
       connector.setAcceptQueueSize(MAX_CONNECTIONS);
       connector.addEventListener(deadlines);
       jetty.addConnector(connector);

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.membership;
 
+import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
@@ -53,7 +54,7 @@ record MemberView(Reply.State state) {
     return entry(node)
         .map(Members.MemberEntry::addresses)
         .filter(addresses -> !addresses.isEmpty())
-        .map(all -> all.stream().map(each -> each.replaceAll(":\\d+$|[\\[\\]]", "")).toList())
+        .map(all -> all.stream().map(each -> HostPort.parse(each).host()).toList())
         .orElse(List.of(node.name()));
   }
 
