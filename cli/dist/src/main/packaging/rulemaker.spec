@@ -50,6 +50,7 @@ done
 %files
 /usr/bin/rulemaker
 /usr/lib/rulemaker
+/lib/systemd/system/libpod-.scope.d
 /lib/systemd/system/rulemaker.service
 /lib/systemd/system/rulemaker-sbd.service
 /lib/systemd/system/rulemaker-witness.service

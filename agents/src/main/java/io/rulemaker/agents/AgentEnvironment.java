@@ -1,29 +1,77 @@
 package io.rulemaker.agents;
 
 import io.rulemaker.controller.port.OperationRequest;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Builds the environment variables for agent processes (L-24). Nothing is inherited from this
- * process, so an agent behaves the same regardless of how the service was started.
+ * Builds the environment variables of resource, fence and alert agents (L-24). Agents inherit the
+ * variables of the systemd unit, but never those of an operator's shell.
  */
 public final class AgentEnvironment {
   /** The prefix that marks a line on an agent's standard error as its exit reason. */
   static final String REASON_PREFIX = "ocf-exit-reason:";
 
+  private static final String SYSTEM_PATH =
+      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  /** The variables that describe the node service, and would mislead an agent or its daemons. */
+  private static final String SERVICE_VARIABLES =
+      "NOTIFY_SOCKET|WATCHDOG_(PID|USEC)|INVOCATION_ID|JOURNAL_STREAM|SYSTEMD_EXEC_PID"
+          + "|(RUNTIME|STATE)_DIRECTORY|(MEMORY_PRESSURE|RULEMAKER)_.*|PWD|SHLVL|_";
+
+  private static final Map<String, String> HOST = ofHost(System.getenv(), Path.of("/etc"));
+
   private AgentEnvironment() {}
 
-  /** Returns the base environment shared by all child processes. */
-  static Map<String, String> base(AgentSettings settings) {
-    Map<String, String> environment = new TreeMap<>(AgentSettings.BASE_ENVIRONMENT);
-    environment.putAll(settings.environment());
+  /** Returns the defaults and the operator's variables, given the environment of this process. */
+  static Map<String, String> ofHost(Map<String, String> own, Path etc) {
+    Map<String, String> environment =
+        new TreeMap<>(
+            Map.of(
+                "HOME",
+                "/root",
+                "LC_ALL",
+                "C.UTF-8",
+                "HA_debug",
+                "0",
+                "OCF_OUTPUT_FORMAT",
+                "text"));
+    // For the service, systemd has read the same files, and the drop-ins of the unit.
+    environment.putAll(
+        own.containsKey("NOTIFY_SOCKET") ? own : EnvironmentFile.read(etc, "sbd", "rulemaker"));
+    environment.keySet().removeIf(name -> name.matches(SERVICE_VARIABLES));
+    environment.merge("PATH", SYSTEM_PATH, AgentEnvironment::joinPaths);
+    environment.put("PCMK_service", "pacemaker-execd");
+    return environment;
+  }
+
+  private static String joinPaths(String first, String second) {
+    return Stream.of((first + ":" + second).split(":")).distinct().collect(Collectors.joining(":"));
+  }
+
+  /** Returns the environment of all agents. A {@code PATH} in the additions is searched first. */
+  public static Map<String, String> base(Map<String, String> additions) {
+    Map<String, String> environment = new TreeMap<>(HOST);
+    environment.putAll(additions);
+    environment.merge("PATH", HOST.get("PATH"), AgentEnvironment::joinPaths);
+    return environment;
+  }
+
+  /** Returns the environment of a fence agent. */
+  public static Map<String, String> fence(Map<String, String> additions) {
+    Map<String, String> environment = base(additions);
+    // With this value, fence agents rely on the cluster's timeout instead of their own short ones.
+    environment.put("PCMK_service", "pacemaker-fenced");
     return environment;
   }
 
   /** Returns the environment of an OCF agent for an operation. */
   public static Map<String, String> ocf(AgentSettings settings, OperationRequest request) {
-    Map<String, String> environment = base(settings);
+    Map<String, String> environment = base(settings.environment());
     environment.put("OCF_ROOT", settings.ocfRoot().toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");
     environment.put("OCF_RA_VERSION_MINOR", "1");

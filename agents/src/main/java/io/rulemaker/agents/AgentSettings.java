@@ -23,16 +23,6 @@ public record AgentSettings(
     Map<String, String> environment,
     String featureSet) {
 
-  /** The variables that every agent receives. Agents do not inherit the service's environment. */
-  public static final Map<String, String> BASE_ENVIRONMENT =
-      Map.of(
-          "PATH",
-          "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-          "HOME",
-          "/root",
-          "LC_ALL",
-          "C.UTF-8");
-
   public AgentSettings {
     environment = Map.copyOf(environment);
   }

@@ -43,11 +43,21 @@ record LsbRunner(AgentSettings settings, ProcessRunner processes) implements Age
                   .formatted(type, script(type))));
       return;
     }
-    List<String> command =
-        settings.systemd().command(request.resource(), request.type(), script(type), verb);
+    List<String> command = List.of(script(type).toString(), verb);
     ProcessSpec spec =
-        new ProcessSpec(command, AgentEnvironment.base(settings), "", request.timeoutMs());
-    processes.run(spec, outcome -> whenDone.accept(read(request, verb, outcome)));
+        new ProcessSpec(
+            command,
+            AgentEnvironment.base(settings.environment()),
+            "",
+            request.timeoutMs(),
+            request.resource());
+    settings
+        .systemd()
+        .run(
+            processes,
+            request.type(),
+            spec,
+            outcome -> whenDone.accept(read(request, verb, outcome)));
   }
 
   private static OperationResult read(

@@ -36,11 +36,21 @@ record OcfRunner(AgentSettings settings, ProcessRunner processes, SecretStore st
           OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, secrets.problem().get()));
       return;
     }
-    List<String> command =
-        settings.systemd().command(request.resource(), request.type(), script, request.task());
+    List<String> command = List.of(script.toString(), request.task());
     ProcessSpec spec =
-        new ProcessSpec(command, AgentEnvironment.ocf(settings, resolved), "", request.timeoutMs());
-    processes.run(spec, outcome -> whenDone.accept(read(request, secrets.redact(outcome))));
+        new ProcessSpec(
+            command,
+            AgentEnvironment.ocf(settings, resolved),
+            "",
+            request.timeoutMs(),
+            request.resource());
+    settings
+        .systemd()
+        .run(
+            processes,
+            request.type(),
+            spec,
+            outcome -> whenDone.accept(read(request, secrets.redact(outcome))));
   }
 
   private static OperationResult read(OperationRequest request, ProcessOutcome outcome) {

@@ -46,7 +46,11 @@ final class ProcessOutcomeMapper {
           new OperationResult(
               ExitCode.ERROR,
               ExecutionStatus.TIMEOUT,
-              "the agent did not exit within " + request.timeoutMs() + " ms and was killed",
+              "the agent did not exit within "
+                  + request.timeoutMs()
+                  + (outcome.exitCode() == ProcessOutcome.BLOCKED
+                      ? " ms: one of its processes cannot be killed, and may be blocked on I/O"
+                      : " ms and was killed"),
               text(outcome),
               outcome.elapsedMs());
       case NOT_STARTED ->

@@ -1,6 +1,7 @@
 package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessOutcome.Ending;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.value.ExecutionStatus;
@@ -12,198 +13,216 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Controls systemd units (L-23) through {@code systemctl}, which waits for a start or stop job to
- * complete. A unit in a transitional state, such as activating or deactivating, may have running
- * processes, so it is polled until it reaches a final state.
+ * Controls systemd units (L-23) through {@code systemctl}. The {@link UnitState} after a job
+ * decides the result, because a job can succeed although the unit does not run, and the reverse.
  */
 record SystemdRunner(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
     implements AgentRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SystemdRunner.class);
   private static final long POLL_MS = 500;
 
-  /** Exit code of {@code systemctl} for an unknown unit. */
-  private static final int NO_SUCH_UNIT = 5;
+  /** How long the processes of a service must keep running before its start has succeeded. */
+  private static final long CONFIRMATION_MS = 2_000;
 
-  private static final Set<String> STOPPED_STATES = Set.of("inactive", "failed");
+  /** The time for a request after a pause of the host has used up the operation's timeout. */
+  private static final long MIN_REQUEST_MS = 5_000;
+
+  /** The errors of a request that did not reach systemd, or whose reply was lost. */
+  private static final Pattern NO_ANSWER =
+      Pattern.compile(
+          "(?i)failed to (connect|activate|wait)|connection (reset|timed|refused|terminated)"
+              + "|not connected|disconnected from|broken pipe|call timed out|temporarily unavailable");
+
+  /** The errors on a host without systemd, as in most containers, and for an invalid name. */
+  private static final Pattern NO_UNIT =
+      Pattern.compile("has not been booted with systemd|Unit name \\S+ is (n|missing)");
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
-    if (AgentSettings.unsafe(request.agent().type())) {
-      whenDone.accept(
-          ProcessOutcomeMapper.notInstalled("invalid unit name '" + unit(request) + "'"));
-      return;
-    }
-    long timeoutMs = request.timeoutMs();
+    Operation operation = new Operation(request, whenDone);
     switch (request.type()) {
-      case START -> override(request, true, timeoutMs, leftMs -> change(request, leftMs, whenDone));
-      // Remove the ordering first. Otherwise the unit's stop would wait for the node service to
-      // stop, which may in turn be waiting for this stop.
-      case STOP -> override(request, false, timeoutMs, leftMs -> change(request, leftMs, whenDone));
-      case RELOAD -> change(request, timeoutMs, whenDone);
-      case MONITOR -> monitor(request, timeoutMs, whenDone);
+      // A stop removes the ordering first. Otherwise the unit's stop would wait for the node
+      // service
+      // to stop, which may in turn be waiting for this stop.
+      case START, STOP -> operation.override(request.is(Task.START), operation::runJob);
+      case RELOAD -> operation.runJob();
+      case MONITOR -> operation.query();
       default -> whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
     }
   }
 
-  /**
-   * Installs the drop-in for a monitored unit that was already running when the cluster found it.
-   */
-  private void adopt(
-      OperationRequest request,
-      OperationResult result,
-      long leftMs,
-      Consumer<OperationResult> whenDone) {
-    if (request.recurring() && result.exitCode() == ExitCode.OK) {
-      override(request, true, leftMs, unused -> whenDone.accept(result));
-    } else {
-      whenDone.accept(result);
-    }
+  private static String firstLine(ProcessOutcome outcome) {
+    return outcome.ending() == Ending.TIMED_OUT
+        ? "systemd did not answer"
+        : outcome.errors().lines().findFirst().orElse("");
   }
 
-  /**
-   * Installs or removes the {@link UnitOverride}, and passes the remaining time to {@code next}. A
-   * failure does not fail the operation, so the reload may use only half of the time.
-   */
-  private void override(OperationRequest request, boolean install, long leftMs, LongConsumer next) {
-    UnitOverride override = new UnitOverride(settings.systemd().runtimeUnits(), unit(request));
-    try {
-      if (install ? override.install() : override.remove()) {
-        run(
-            List.of("daemon-reload"),
-            Math.max(1, leftMs / 2),
-            outcome -> {
-              if (!outcome.succeeded()) {
-                reloadFailed(override, outcome);
-              }
-              next.accept(Math.max(1, leftMs - outcome.elapsedMs()));
-            });
+  /** One operation on a unit. Its steps run one after another. */
+  private final class Operation {
+    private final OperationRequest request;
+    private final Consumer<OperationResult> whenDone;
+    private final String unit;
+    private long usedMs;
+    private boolean confirming;
+
+    /** Why the job has failed; null if there was none, or it has succeeded. */
+    private String jobError;
+
+    Operation(OperationRequest request, Consumer<OperationResult> whenDone) {
+      this.request = request;
+      this.whenDone = whenDone;
+      String type = request.agent().type();
+      boolean hasSuffix =
+          type.matches(".*\\.(service|socket|(auto)?mount|swap|timer|path|target|slice)");
+      this.unit = hasSuffix ? type : type + ".service";
+    }
+
+    /**
+     * Installs or removes the {@link UnitOverride}. A failure does not fail the operation, so the
+     * reload may use only half of the time.
+     */
+    void override(boolean install, Runnable next) {
+      if (!updateDropIn(install)) {
+        next.run();
         return;
       }
-    } catch (IOException e) {
-      LOG.warn("Cannot update the drop-in of unit '{}': {}", unit(request), e.toString());
+      ask(
+          List.of("daemon-reload"),
+          (usedMs + request.timeoutMs()) / 2,
+          outcome -> {
+            if (!outcome.succeeded()) {
+              LOG.warn(
+                  "Cannot reload systemd after updating the drop-in of unit '{}': {}",
+                  unit,
+                  firstLine(outcome));
+              updateDropIn(false); // The next monitor installs it again.
+            }
+            next.run();
+          });
     }
-    next.accept(leftMs);
-  }
 
-  /** Deletes a drop-in that systemd has not loaded, so that the next monitor installs it again. */
-  private static void reloadFailed(UnitOverride override, ProcessOutcome outcome) {
-    LOG.warn(
-        "Cannot reload systemd after updating the drop-in of unit '{}': {}",
-        override.unit(),
-        outcome.ending() == ProcessOutcome.Ending.TIMED_OUT ? "timed out" : firstLine(outcome));
-    try {
-      override.remove();
-    } catch (IOException e) {
-      LOG.warn("Cannot delete the drop-in of unit '{}': {}", override.unit(), e.toString());
+    private boolean updateDropIn(boolean install) {
+      UnitOverride override = new UnitOverride(settings.systemd().runtimeUnits(), unit);
+      try {
+        return install ? override.install() : override.remove();
+      } catch (IOException e) {
+        LOG.warn("Cannot update the drop-in of unit '{}': {}", unit, e.toString());
+        return false;
+      }
     }
-  }
 
-  private void change(OperationRequest request, long leftMs, Consumer<OperationResult> whenDone) {
-    run(
-        List.of(request.task(), unit(request)),
-        leftMs,
-        outcome -> whenDone.accept(startStopResult(request, outcome)));
-  }
-
-  /** Returns whether the output shows that systemd is not running, as in most containers. */
-  private static boolean isSystemdUnavailable(ProcessOutcome outcome) {
-    return outcome.errors().contains("has not been booted with systemd");
-  }
-
-  private static OperationResult startStopResult(OperationRequest request, ProcessOutcome outcome) {
-    boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isSystemdUnavailable(outcome);
-    if (missing && request.is(Task.STOP)) {
-      // A unit that does not exist is already stopped, so the stop succeeds.
-      return ProcessOutcomeMapper.result(request, outcome, ExitCode.OK, "");
+    void runJob() {
+      ask(
+          List.of(request.task(), unit),
+          request.timeoutMs(),
+          outcome -> {
+            jobError = outcome.succeeded() ? null : firstLine(outcome);
+            query();
+          });
     }
-    int exitCode =
-        missing ? ExitCode.NOT_INSTALLED : outcome.exitCode() == 0 ? ExitCode.OK : ExitCode.ERROR;
-    return ProcessOutcomeMapper.result(request, outcome, exitCode, firstLine(outcome));
-  }
 
-  private void monitor(OperationRequest request, long leftMs, Consumer<OperationResult> whenDone) {
-    run(
-        List.of("show", "--property=LoadState,ActiveState", unit(request)),
-        leftMs,
-        outcome -> {
-          long remainingMs = leftMs - outcome.elapsedMs() - POLL_MS;
-          if (isChangingState(outcome) && remainingMs > 0) {
-            timers.after(POLL_MS, () -> monitor(request, remainingMs, whenDone));
-          } else {
-            adopt(request, monitorResult(request, outcome), leftMs - outcome.elapsedMs(), whenDone);
-          }
-        });
-  }
-
-  private static boolean isChangingState(ProcessOutcome outcome) {
-    String state = property(outcome, "ActiveState");
-    return !state.isEmpty() && !state.equals("active") && !STOPPED_STATES.contains(state);
-  }
-
-  private static OperationResult monitorResult(OperationRequest request, ProcessOutcome outcome) {
-    if (isSystemdUnavailable(outcome)) {
-      return ProcessOutcomeMapper.notInstalled(
-          "unit '" + unit(request) + "' requires systemd, which is not running on this node");
+    void query() {
+      ask(
+          List.of("show", "--property=" + UnitState.PROPERTIES, unit),
+          request.timeoutMs(),
+          this::evaluate);
     }
-    if (outcome.exitCode() != 0) {
-      return ProcessOutcomeMapper.result(request, outcome, ExitCode.ERROR, firstLine(outcome));
-    }
-    String load = property(outcome, "LoadState");
-    String active = property(outcome, "ActiveState");
-    boolean stopped = STOPPED_STATES.contains(active);
-    // A unit keeps running after its file is removed.
-    if (load.equals("not-found") && stopped) {
-      return ProcessOutcomeMapper.notInstalled(
-          "unit '" + unit(request) + "' is not installed on this node");
-    }
-    if (isChangingState(outcome)) {
-      return OperationResult.failed(
-          ExitCode.ERROR,
-          ExecutionStatus.TIMEOUT,
-          "unit '" + unit(request) + "' was " + active + " for too long");
-    }
-    if (active.isEmpty()) {
-      return ProcessOutcomeMapper.result(
-          request, outcome, ExitCode.ERROR, "systemctl did not report the state of the unit");
-    }
-    int exitCode = stopped ? ExitCode.NOT_RUNNING : ExitCode.OK;
-    return ProcessOutcomeMapper.result(
-        request, outcome, exitCode, active.equals("failed") ? "failed" : "");
-  }
 
-  private void run(List<String> arguments, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
-    List<String> command = new ArrayList<>(List.of(settings.systemd().systemctl()));
-    command.addAll(arguments);
-    processes.run(
-        new ProcessSpec(command, AgentEnvironment.base(settings), "", timeoutMs), whenDone);
-  }
+    private void evaluate(ProcessOutcome shown) {
+      Map<String, String> properties = new HashMap<>();
+      shown
+          .output()
+          .lines()
+          .map(line -> line.split("=", 2))
+          .forEach(pair -> properties.put(pair[0], pair[pair.length - 1]));
+      UnitState state =
+          NO_UNIT.matcher(shown.errors()).find() ? UnitState.MISSING : UnitState.of(properties);
+      long leftMs = request.timeoutMs() - usedMs;
+      if (shown.ending() == Ending.NOT_STARTED) {
+        whenDone.accept(ProcessOutcomeMapper.result(request, shown, ExitCode.ERROR, ""));
+      } else if (state == UnitState.CHANGING && leftMs > POLL_MS) {
+        after(POLL_MS, this::query);
+      } else if (request.is(Task.START)
+          && "running".equals(properties.get("SubState"))
+          && !confirming) {
+        confirming = true;
+        after(Math.max(0, Math.min(CONFIRMATION_MS, leftMs / 2)), this::query);
+      } else {
+        OperationResult result =
+            result(state, properties.getOrDefault("ActiveState", firstLine(shown)));
+        if (request.recurring() && state == UnitState.RUNNING) {
+          // The unit may have been running when the cluster found it.
+          override(true, () -> whenDone.accept(result));
+        } else {
+          whenDone.accept(result);
+        }
+      }
+    }
 
-  private static String unit(OperationRequest request) {
-    String type = request.agent().type();
-    return type.matches(".*\\.(service|socket|mount|timer|path|target|slice)")
-        ? type
-        : type + ".service";
-  }
+    /** Returns the result, given the unit's active state or the reason why it is unknown. */
+    private OperationResult result(UnitState state, String detail) {
+      // A unit keeps running after a failed reload.
+      int exitCode =
+          request.is(Task.RELOAD) && jobError != null
+              ? ExitCode.ERROR
+              : state.exitCode(request.type());
+      ExecutionStatus status = ExecutionStatus.DONE;
+      String reason = "";
+      if (state == UnitState.CHANGING) {
+        status = ExecutionStatus.TIMEOUT;
+        reason =
+            "unit '%s' was neither running nor completely stopped in time: %s"
+                .formatted(unit, detail);
+      } else if (exitCode == ExitCode.NOT_INSTALLED) {
+        status = request.is(Task.MONITOR) ? ExecutionStatus.NOT_INSTALLED : status;
+        reason =
+            detail.contains("booted")
+                ? "unit '" + unit + "' requires systemd, which is not running on this node"
+                : "unit '" + unit + "' is not installed on this node";
+      } else if (exitCode == ExitCode.ERROR) {
+        reason =
+            jobError != null
+                ? jobError
+                : "unit '%s' is %s after the %s".formatted(unit, detail, request.task());
+      } else if (exitCode == ExitCode.NOT_RUNNING && detail.equals("failed")) {
+        reason = detail;
+      }
+      return new OperationResult(exitCode, status, reason, reason, usedMs);
+    }
 
-  private static String property(ProcessOutcome outcome, String name) {
-    return outcome
-        .output()
-        .lines()
-        .filter(line -> line.startsWith(name + "="))
-        .map(line -> line.substring(name.length() + 1).strip())
-        .findFirst()
-        .orElse("");
-  }
+    /** Repeats a request until systemd answers it, or the operation has lasted {@code endMs}. */
+    private void ask(List<String> arguments, long endMs, Consumer<ProcessOutcome> next) {
+      List<String> command = new ArrayList<>(List.of(settings.systemd().systemctl()));
+      command.addAll(arguments);
+      long timeoutMs = Math.max(endMs - usedMs, Math.min(MIN_REQUEST_MS, request.timeoutMs() / 2));
+      processes.run(
+          new ProcessSpec(command, AgentEnvironment.base(settings.environment()), "", timeoutMs),
+          outcome -> {
+            usedMs += outcome.elapsedMs();
+            boolean unanswered =
+                !outcome.succeeded()
+                    && NO_ANSWER.matcher(outcome.errors()).find()
+                    && !NO_UNIT.matcher(outcome.errors()).find();
+            if (unanswered && usedMs + POLL_MS < endMs) {
+              after(POLL_MS, () -> ask(arguments, endMs, next));
+            } else {
+              next.accept(outcome);
+            }
+          });
+    }
 
-  private static String firstLine(ProcessOutcome outcome) {
-    return outcome.errors().lines().findFirst().orElse("");
+    private void after(long delayMs, Runnable step) {
+      usedMs += delayMs;
+      timers.after(delayMs, step);
+    }
   }
 }

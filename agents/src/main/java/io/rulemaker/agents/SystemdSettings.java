@@ -1,11 +1,17 @@
 package io.rulemaker.agents;
 
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.value.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * How agents are integrated with systemd on this machine.
@@ -32,11 +38,13 @@ public record SystemdSettings(String systemctl, Path runtimeUnits, boolean useSc
       List.of(
           "systemd-run",
           "--scope",
-          "--quiet",
           "--collect",
           "--property=DefaultDependencies=no",
           "--property=Delegate=yes",
           "--property=TasksMax=infinity");
+
+  /** What {@code systemd-run} prints immediately before it runs the agent. */
+  private static final Pattern SCOPE_CREATED = Pattern.compile("Running (scope )?as unit.*\n");
 
   /** Returns the default settings, which use scopes if systemd runs this process as root. */
   public static SystemdSettings standard() {
@@ -52,14 +60,30 @@ public record SystemdSettings(String systemctl, Path runtimeUnits, boolean useSc
     return useScopes ? SCOPE : List.of();
   }
 
-  /** Returns the command that runs an operation of a resource's agent. */
-  List<String> command(String resource, Task task, Path script, String action) {
-    List<String> command = new ArrayList<>();
-    if (useScopes && STARTING.contains(task)) {
-      command.addAll(SCOPE);
-      command.addAll(List.of("--description=Cluster resource " + resource, "--"));
+  /**
+   * Runs an operation of a resource's agent. If systemd cannot create the scope, for example while
+   * it is being upgraded, the agent runs without one.
+   */
+  void run(
+      ProcessRunner processes, Task task, ProcessSpec agent, Consumer<ProcessOutcome> whenDone) {
+    if (!useScopes || !STARTING.contains(task)) {
+      processes.run(agent, whenDone);
+      return;
     }
-    command.addAll(List.of(script.toString(), action));
-    return command;
+    List<String> command = new ArrayList<>(SCOPE);
+    command.addAll(List.of("--description=Cluster resource " + agent.resource(), "--"));
+    command.addAll(agent.command());
+    processes.run(
+        new ProcessSpec(command, agent.environment(), "", agent.timeoutMs(), agent.resource()),
+        outcome -> {
+          Matcher created = SCOPE_CREATED.matcher(outcome.errors());
+          if (created.find()
+              || outcome.succeeded()
+              || outcome.ending() == ProcessOutcome.Ending.TIMED_OUT) {
+            whenDone.accept(outcome.withText(outcome.output(), created.replaceFirst("")));
+          } else {
+            processes.run(agent, whenDone);
+          }
+        });
   }
 }

@@ -274,4 +274,25 @@ class AgentDispatcherTest {
       assertFalse(result.output().contains("hunter2"), result.output());
     }
   }
+
+  @Test
+  void startFailsIfUnitExitsAfterItsJob() throws IOException {
+    Files.writeString(directory.resolve("nginx.service"), "inactive");
+    try (AgentFixture agents =
+        AgentFixture.ofTest(Map.of("UNITS", directory.toString(), "STARTED", "active failed"))) {
+      assertEquals(1, agents.run("systemd:nginx", "start", Map.of()).exitCode());
+    }
+  }
+
+  @Test
+  void repeatsRequestsThatSystemdDoesNotAnswer() throws IOException {
+    Path unit = Files.writeString(directory.resolve("nginx.service"), "active");
+    Files.createFile(directory.resolve("unanswered-show"));
+    Files.createFile(directory.resolve("unanswered-stop"));
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {
+      assertEquals(0, agents.run("systemd:nginx", "monitor", Map.of()).exitCode());
+      assertEquals(0, agents.run("systemd:nginx", "stop", Map.of()).exitCode());
+      assertEquals("inactive", Files.readString(unit).strip());
+    }
+  }
 }

@@ -67,9 +67,10 @@ class OrphanedAgentsTest {
     runner.run(
         new ProcessSpec(
             List.of("/bin/sh", "-c", "cd '" + directory + "'; " + script),
-            Map.of("OCF_RESOURCE_INSTANCE", resource, "PATH", "/usr/bin:/bin"),
+            Map.of("PATH", "/usr/bin:/bin"),
             "",
-            timeoutMs),
+            timeoutMs,
+            resource),
         outcome::complete);
     return outcome;
   }

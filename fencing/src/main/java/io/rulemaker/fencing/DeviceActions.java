@@ -260,6 +260,9 @@ public final class DeviceActions {
         last = ": " + line.strip();
       }
     }
-    return last;
+    // Agents such as fence_ipmilan report a rejected login, too, with this text.
+    return last.contains("Unable to obtain correct plug status")
+        ? last + "; check the username, password, address and plug of the device"
+        : last;
   }
 }

@@ -2,7 +2,7 @@ package io.rulemaker.fencing;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.metadata.AgentMetadata;
@@ -31,11 +31,17 @@ public final class FenceAgents {
   private final Path directory;
   private final AgentHost host;
   private final SecretStore store;
+  private final Map<String, String> variables;
   private final Map<String, AgentMetadata> known = new ConcurrentHashMap<>();
 
   /** Creates an instance for the agents in a local directory, usually {@code /usr/sbin}. */
   public FenceAgents(Path directory, ProcessRunner processes) {
-    this(directory, processes::run, SecretStore.standard());
+    this(directory, processes, Map.of());
+  }
+
+  /** Creates an instance whose agents get additional environment variables. */
+  public FenceAgents(Path directory, ProcessRunner processes, Map<String, String> additions) {
+    this(directory, processes::run, SecretStore.standard(), additions);
   }
 
   /**
@@ -43,10 +49,11 @@ public final class FenceAgents {
    * exists.
    */
   public FenceAgents(Path directory, AgentHost host) {
-    this(directory, host, name -> "simulated secret");
+    this(directory, host, name -> "simulated secret", Map.of());
   }
 
-  FenceAgents(Path directory, AgentHost host, SecretStore store) {
+  FenceAgents(Path directory, AgentHost host, SecretStore store, Map<String, String> additions) {
+    this.variables = AgentEnvironment.fence(additions);
     this.store = store;
     this.directory = directory;
     this.host = host;
@@ -110,9 +117,7 @@ public final class FenceAgents {
       return runPlugin(agent, action, parameters, timeoutMs);
     }
     List<String> command = List.of(directory.resolve(agent).toString());
-    return run(
-        new ProcessSpec(
-            command, AgentSettings.BASE_ENVIRONMENT, input(action, parameters), timeoutMs));
+    return run(new ProcessSpec(command, variables, input(action, parameters), timeoutMs));
   }
 
   private CompletableFuture<ProcessOutcome> runPlugin(
@@ -124,7 +129,7 @@ public final class FenceAgents {
     }
     Map<String, String> environment = new TreeMap<>(parameters);
     environment.keySet().removeIf(name -> name.contains("="));
-    environment.putAll(AgentSettings.BASE_ENVIRONMENT);
+    environment.putAll(variables);
     return run(new ProcessSpec(command, environment, "", timeoutMs));
   }
 

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps agents, and the daemons that they start, from inheriting the memory protection of the node
- * service: its OOM score adjustment, and the swap and memory settings of its control group.
+ * Keeps agents, and the daemons that they start, from inheriting the process state of the node
+ * service: its memory protection, umask, directory, limit on open files and signal state.
  */
 public final class AgentIsolation {
   private static final Logger LOG = LoggerFactory.getLogger(AgentIsolation.class);
@@ -20,12 +20,16 @@ public final class AgentIsolation {
   private static final String ANCHOR = "sed -n 's/^0:://p' /proc/self/cgroup; exec cat";
 
   /**
-   * Resets the score, moves itself to the control group whose process list is {@code $0}, and
+   * Resets that state, moves itself to the control group whose process list is {@code $0}, and
    * becomes the agent. It needs bash, because dash removes variables such as {@code
    * OCF_RESKEY_a-b}.
    */
   private static final String WRAPPER =
-      "{ echo 0 > /proc/self/oom_score_adj; echo 0 > \"$0\"; } 2> /dev/null; exec \"$@\"";
+      "{ echo 0 > /proc/self/oom_score_adj; echo 0 > \"$0\"; ulimit -Sn %d; } 2> /dev/null;"
+          + " umask 026; cd /; unset OLDPWD; exec \"$@\"";
+
+  /** The JVM blocks SIGQUIT, with which agents stop PostgreSQL and nginx. */
+  private static final List<String> DEFAULT_SIGNALS = List.of("env", "--default-signal");
 
   private static volatile List<String> prefix = List.of();
 
@@ -38,11 +42,17 @@ public final class AgentIsolation {
    *     does not manage this service
    */
   public static void install(List<String> scopeCommand) {
-    if (!scopeCommand.isEmpty() || isProtected()) {
-      String processList = scopeCommand.isEmpty() ? "/dev/null" : createScope(scopeCommand);
-      // With -p, bash reads neither code nor options from the agent's environment.
-      prefix = List.of("bash", "-p", "-c", WRAPPER, processList);
+    String processList = scopeCommand.isEmpty() ? "/dev/null" : createScope(scopeCommand);
+    // The JVM raises its limit, so the launcher passes the original one.
+    String wrapper = WRAPPER.formatted(Long.getLong("rulemaker.open-files", 1024));
+    // With -p, bash reads neither code nor options from the agent's environment.
+    List<String> command = new ArrayList<>(List.of("bash", "-p", "-c", wrapper, processList));
+    if (canResetSignals()) {
+      command.addAll(DEFAULT_SIGNALS);
+    } else {
+      LOG.warn("Agents start with SIGQUIT blocked; install coreutils 8.31 or later");
     }
+    prefix = List.copyOf(command);
   }
 
   /** Returns the command that must precede that of an agent; may be empty. */
@@ -50,9 +60,11 @@ public final class AgentIsolation {
     return prefix;
   }
 
-  private static boolean isProtected() {
+  private static boolean canResetSignals() {
     try {
-      return Files.readString(Path.of("/proc/self/oom_score_adj")).startsWith("-");
+      ProcessBuilder test =
+          new ProcessBuilder(DEFAULT_SIGNALS).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+      return test.start().onExit().join().exitValue() == 0;
     } catch (IOException e) {
       return false;
     }
@@ -69,7 +81,7 @@ public final class AgentIsolation {
     List<String> command = new ArrayList<>(scopeCommand);
     // The weights keep monitors and fence agents from timing out on a busy host.
     command.addAll(List.of("--property=CPUWeight=1000", "--property=IOWeight=1000"));
-    command.addAll(List.of("--description=Cluster agents", "--", "sh", "-c", ANCHOR));
+    command.addAll(List.of("--quiet", "--description=Cluster agents", "--", "sh", "-c", ANCHOR));
     String problem;
     try {
       Process anchor = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -22,19 +22,16 @@ record ProcessGroup(long id) {
     members().forEach(ProcessHandle::destroy);
   }
 
-  /**
-   * Kills all processes of the group, including newly forked ones. Returns true if no process
-   * remains.
-   */
-  boolean kill() {
+  /** Kills all processes of the group, including newly forked ones. Returns those that remain. */
+  List<ProcessHandle> kill() {
     for (int round = 0; round < 10; round++) {
       List<ProcessHandle> members = members();
       if (members.isEmpty()) {
-        return true;
+        return members;
       }
       members.forEach(ProcessHandle::destroyForcibly);
     }
-    return members().isEmpty();
+    return members();
   }
 
   private List<ProcessHandle> members() {

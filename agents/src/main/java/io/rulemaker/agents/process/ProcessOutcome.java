@@ -10,6 +10,9 @@ package io.rulemaker.agents.process;
 public record ProcessOutcome(
     Ending ending, int exitCode, String output, String errors, long elapsedMs) {
 
+  /** The exit code after a timeout if the process, or an earlier one, cannot be killed. */
+  public static final int BLOCKED = -2;
+
   /** The way a process terminated. */
   public enum Ending {
     EXITED,

@@ -1,19 +1,20 @@
 package io.rulemaker.agents.process;
 
 import io.rulemaker.agents.process.ProcessOutcome.Ending;
+import io.rulemaker.agents.process.RunningAgents.Obstacle;
 import io.rulemaker.controller.port.TaskTimer;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -29,6 +30,9 @@ public final class ProcessRunner implements AutoCloseable {
 
   private static final long POLL_INTERVAL_MS = 20;
 
+  /** How long a result waits for a process to exit after SIGKILL. */
+  private static final long EXIT_WAIT_MS = 1_000;
+
   private static final long MIN_OUTPUT_POLL_MICROS = 10;
   private static final long MAX_OUTPUT_POLL_MICROS = 20_000;
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
@@ -40,8 +44,8 @@ public final class ProcessRunner implements AutoCloseable {
   private static final String EXEC_FAILURE_MESSAGE = "setsid: failed to execute ";
 
   private final long killGraceMs;
-  private final ScheduledExecutorService worker;
-  private final Optional<RunningAgents> agents;
+  private final ScheduledThreadPoolExecutor worker;
+  private final RunningAgents agents;
 
   /**
    * Creates a runner with its own thread pool.
@@ -51,7 +55,7 @@ public final class ProcessRunner implements AutoCloseable {
    *     occupy one
    */
   public ProcessRunner(long killGraceMs, int threads) {
-    this(killGraceMs, threads, null);
+    this(killGraceMs, threads, new RunningAgents());
   }
 
   /**
@@ -59,9 +63,11 @@ public final class ProcessRunner implements AutoCloseable {
    * node service. A new agent process does not start until the orphans of its resource have exited.
    */
   public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
-    this.agents = Optional.ofNullable(agents);
+    this.agents = agents;
     this.killGraceMs = killGraceMs;
-    this.worker = Executors.newScheduledThreadPool(threads, daemonThreads());
+    this.worker = new ScheduledThreadPoolExecutor(threads, daemonThreads());
+    // A thread that a caller started would pass the nice value of that caller on to the agents.
+    worker.prestartAllCoreThreads();
   }
 
   private static ThreadFactory daemonThreads() {
@@ -75,12 +81,20 @@ public final class ProcessRunner implements AutoCloseable {
 
   /** Runs a child process; {@code whenDone} receives the outcome once, on another thread. */
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-    worker.execute(() -> start(spec, whenDone));
+    worker.execute(() -> start(spec, 0, whenDone));
   }
 
-  private void start(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-    if (agents.filter(running -> running.blocks(spec)).isPresent()) {
-      worker.schedule(() -> start(spec, whenDone), POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+  /** Starts a process that has used {@code waitedMs} of its timeout waiting for a killed one. */
+  private void start(ProcessSpec spec, long waitedMs, Consumer<ProcessOutcome> whenDone) {
+    if (waitedMs > 0 && waitedMs >= spec.timeoutMs()) {
+      whenDone.accept(
+          new ProcessOutcome(Ending.TIMED_OUT, ProcessOutcome.BLOCKED, "", "", waitedMs));
+      return;
+    }
+    Obstacle obstacle = agents.obstacle(spec);
+    if (obstacle != Obstacle.NONE) {
+      long usedMs = obstacle == Obstacle.KILLED_AGENT ? POLL_INTERVAL_MS : 0;
+      after(POLL_INTERVAL_MS, () -> start(spec, waitedMs + usedMs, whenDone));
       return;
     }
     List<String> command = new ArrayList<>(NORMAL_PRIORITY);
@@ -88,6 +102,9 @@ public final class ProcessRunner implements AutoCloseable {
     command.addAll(OWN_SESSION);
     command.addAll(spec.command());
     ProcessBuilder builder = new ProcessBuilder(command);
+    if (spec.input().isEmpty()) {
+      builder.redirectInput(new File("/dev/null"));
+    }
     builder.environment().clear();
     builder.environment().putAll(spec.environment());
     Process process;
@@ -97,8 +114,8 @@ public final class ProcessRunner implements AutoCloseable {
       whenDone.accept(ProcessOutcome.notStarted(e.getMessage()));
       return;
     }
-    agents.ifPresent(running -> running.add(process.pid(), spec));
-    new Child(process, spec, whenDone).begin();
+    agents.add(process.pid(), spec.resource(), spec.timeoutMs());
+    new Child(process, spec, whenDone).begin(spec.timeoutMs() - waitedMs);
   }
 
   private TaskTimer.Timer after(long delayMs, Runnable task) {
@@ -122,6 +139,7 @@ public final class ProcessRunner implements AutoCloseable {
     private final long startedNanos = System.nanoTime();
     private final ProcessGroup group;
 
+    private final AtomicBoolean finished = new AtomicBoolean();
     private Deadline deadline;
     private volatile boolean timedOut;
 
@@ -132,9 +150,9 @@ public final class ProcessRunner implements AutoCloseable {
       this.whenDone = whenDone;
     }
 
-    void begin() {
+    void begin(long timeoutMs) {
       pollOutputAfter(MAX_OUTPUT_POLL_MICROS);
-      deadline = new Deadline(ProcessRunner.this::after, spec.timeoutMs(), this::timeOut);
+      deadline = new Deadline(ProcessRunner.this::after, timeoutMs, this::timeOut);
       process.onExit().thenRunAsync(this::finish, worker);
       writeInput();
     }
@@ -151,7 +169,7 @@ public final class ProcessRunner implements AutoCloseable {
     private void pollOutputAfter(long delayMicros) {
       Runnable poll =
           () -> {
-            if (process.isAlive()) {
+            if (process.isAlive() && !finished.get()) {
               pollOutputAfter(
                   readOutput()
                       ? MIN_OUTPUT_POLL_MICROS
@@ -183,24 +201,32 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     private void killIfAlive() {
-      if (process.isAlive() && !group.kill()) {
-        LOG.error(
-            "Command {} timed out and cannot be killed; it may be blocked on I/O", spec.command());
+      if (process.isAlive()) {
+        group.kill();
+        after(EXIT_WAIT_MS, this::finish);
       }
     }
 
     private void finish() {
-      agents.ifPresent(running -> running.remove(process.pid()));
+      if (finished.getAndSet(true)) {
+        return;
+      }
+      agents.remove(process.pid());
 
       deadline.close();
       readOutput();
       if (timedOut) {
-        group.kill(); // Helper processes that ignored TERM must not outlive the agent.
+        // Helper processes that ignored TERM must not outlive the agent.
+        group.kill().forEach(survivor -> agents.addSurvivor(survivor.pid(), spec));
+      }
+      int exitCode = process.isAlive() ? ProcessOutcome.BLOCKED : process.exitValue();
+      if (exitCode == ProcessOutcome.BLOCKED) {
+        LOG.error(
+            "Command {} timed out and cannot be killed; it may be blocked on I/O", spec.command());
       }
       long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
       whenDone.accept(
-          new ProcessOutcome(
-              ending(), process.exitValue(), output.text(), errors.text(), elapsedMs));
+          new ProcessOutcome(ending(), exitCode, output.text(), errors.text(), elapsedMs));
     }
 
     private Ending ending() {

@@ -6,34 +6,52 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Records the running resource agents, one file per process. Agents survive a crash of the service,
  * so the restarted service must wait for them before it probes. Otherwise it could report a
- * resource as stopped while that resource is still starting.
+ * resource as stopped while that resource is still starting. A process that has timed out and
+ * cannot be killed is awaited too, because its system call can still take effect.
  */
 public final class RunningAgents {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
   private static final FormatVersion FORMAT = new FormatVersion("agent PID file", 1);
-  private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
 
   /** The index of the process start time in the result of {@link ProcessGroup#status}. */
   private static final int START_TIME_FIELD = 19;
 
   private final Path directory;
   private final List<Orphan> orphans = new CopyOnWriteArrayList<>();
+  private final Set<Orphan> killed = ConcurrentHashMap.newKeySet();
 
   /**
-   * An agent that an earlier run of the service started.
+   * A process whose result nobody awaits.
    *
    * @param startTime distinguishes the process from a later one with the same PID
    * @param deadlineNanos when the agent times out, on the system-wide monotonic clock
+   * @param conflicts selects the processes that must wait for it
    */
-  private record Orphan(long pid, String startTime, long deadlineNanos, String resource) {}
+  private record Orphan(
+      long pid, String startTime, long deadlineNanos, Predicate<ProcessSpec> conflicts) {}
+
+  /** The reason why a process cannot start yet. */
+  enum Obstacle {
+    NONE,
+    RUNNING_AGENT,
+    KILLED_AGENT
+  }
+
+  /** Creates an instance that writes no files. */
+  RunningAgents() {
+    this.directory = null;
+  }
 
   /**
    * Loads the agent processes recorded by the previous run of the service.
@@ -53,7 +71,12 @@ public final class RunningAgents {
                   + " operations on resource '{}' wait until it exits",
               pid,
               fields[3]);
-          orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[2]), fields[3]));
+          orphans.add(
+              new Orphan(
+                  pid,
+                  fields[0],
+                  Long.parseLong(fields[2]),
+                  next -> fields[3].equals(next.resource())));
         } else {
           Files.delete(file);
         }
@@ -61,33 +84,54 @@ public final class RunningAgents {
     }
   }
 
-  /**
-   * Returns whether an orphaned agent of the same resource is still running. Kills an orphan that
-   * has exceeded its timeout.
-   */
-  boolean blocks(ProcessSpec spec) {
-    boolean blocked = false;
+  /** Returns what a process must wait for. Kills an orphan that has exceeded its timeout. */
+  Obstacle obstacle(ProcessSpec spec) {
+    Obstacle obstacle = Obstacle.NONE;
     for (Orphan orphan : orphans) {
       if (!orphan.startTime().equals(startTime(orphan.pid()))) {
         orphans.remove(orphan);
+        killed.remove(orphan);
         remove(orphan.pid());
-      } else if (orphan.resource().equals(spec.environment().get(RESOURCE_VARIABLE))) {
-        blocked = true;
-        if (System.nanoTime() - orphan.deadlineNanos() > 0) {
-          new ProcessGroup(orphan.pid()).kill();
+      } else if (orphan.conflicts().test(spec)) {
+        boolean overdue = System.nanoTime() - orphan.deadlineNanos() > 0;
+        obstacle = overdue ? Obstacle.KILLED_AGENT : Obstacle.RUNNING_AGENT;
+        if (overdue && killed.add(orphan)) {
+          new ProcessGroup(orphan.pid())
+              .kill()
+              .forEach(process -> await(process.pid(), orphan.conflicts()));
         }
       }
     }
-    return blocked;
+    return obstacle;
+  }
+
+  /**
+   * Records a process that has survived SIGKILL. If it may still change its resource, all
+   * operations of that resource wait for it. Otherwise only repetitions wait, so that they do not
+   * accumulate.
+   */
+  void addSurvivor(long pid, ProcessSpec spec) {
+    if (spec.changesResource()) {
+      add(pid, spec.resource(), 0);
+      await(pid, next -> spec.resource().equals(next.resource()));
+    } else {
+      await(pid, spec::repeats);
+    }
+  }
+
+  private void await(long killedPid, Predicate<ProcessSpec> conflicts) {
+    Orphan orphan =
+        new Orphan(killedPid, String.valueOf(startTime(killedPid)), System.nanoTime(), conflicts);
+    killed.add(orphan);
+    orphans.add(orphan);
   }
 
   /** Records a new process, if it is a resource agent. */
-  void add(long pid, ProcessSpec spec) {
-    String resource = spec.environment().get(RESOURCE_VARIABLE);
-    if (resource == null) {
+  void add(long pid, String resource, long timeoutMs) {
+    if (resource == null || directory == null) {
       return;
     }
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(spec.timeoutMs());
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     try {
       Files.writeString(
           file(pid), startTime(pid) + " " + FORMAT.number() + " " + deadlineNanos + " " + resource);
@@ -103,7 +147,9 @@ public final class RunningAgents {
   /** Removes the record of a process that has exited. */
   void remove(long pid) {
     try {
-      Files.deleteIfExists(file(pid));
+      if (directory != null) {
+        Files.deleteIfExists(file(pid));
+      }
     } catch (IOException e) {
       LOG.warn("Cannot delete the stale agent PID file '{}': {}", file(pid), e.toString());
     }

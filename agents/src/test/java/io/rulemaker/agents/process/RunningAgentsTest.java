@@ -7,8 +7,6 @@ import io.rulemaker.fixtures.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,14 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class RunningAgentsTest {
   private static final long PID = ProcessHandle.current().pid();
-  private static final ProcessSpec AGENT =
-      new ProcessSpec(List.of("agent"), Map.of("OCF_RESOURCE_INSTANCE", "db"), "", 60_000);
 
   @TempDir Path directory;
 
   @Test
   void writesGoldenFileAndRejectsUnknownVersion() throws IOException {
-    new RunningAgents(directory).add(PID, AGENT);
+    new RunningAgents(directory).add(PID, "db", 60_000);
     Path file = directory.resolve(Long.toString(PID));
     String line = Files.readString(file);
     new GoldenFile("agent-pid")

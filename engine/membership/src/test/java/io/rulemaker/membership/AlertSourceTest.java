@@ -32,10 +32,11 @@ class AlertSourceTest {
     String host = cluster.nodesOf("db").iterator().next();
     for (Machine machine : cluster.machines.values()) {
       List<String> operations =
-          alerts(machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "node");
+          alerts(
+              machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "desc", "node");
       assertEquals(
           machine.name.equals(host)
-              ? List.of("db start 0 0 0 " + host, "db monitor 10000 0 0 " + host)
+              ? List.of("db start 0 0 0 ok " + host, "db monitor 10000 0 0 ok " + host)
               : List.of(),
           operations,
           "probes that confirm a stopped resource raise no alert");
@@ -51,7 +52,8 @@ class AlertSourceTest {
     for (String name : List.of("a", "b")) {
       Machine machine = cluster.machine(name);
       assertEquals(List.of("c lost"), alerts(machine, Kind.NODE, "node", "desc"));
-      assertEquals(List.of("c reboot 0"), alerts(machine, Kind.FENCING, "node", "task", "rc"));
+      assertEquals(
+          List.of("c st_notify_fence 0"), alerts(machine, Kind.FENCING, "node", "task", "rc"));
     }
     cluster.machine("c").start();
     cluster.settle();

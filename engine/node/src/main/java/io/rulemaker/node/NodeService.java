@@ -2,6 +2,7 @@ package io.rulemaker.node;
 
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -13,6 +14,7 @@ import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.fencing.sbd.SbdReport;
+import io.rulemaker.fencing.watchdog.LinuxWatchdog;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
@@ -22,6 +24,7 @@ import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.channel.LocalServer;
+import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.MembersFile;
@@ -57,11 +60,13 @@ import io.rulemaker.node.tools.ServiceTools;
 import io.rulemaker.node.tools.ToolServer;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.transport.jgroups.Addresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -148,6 +153,7 @@ public final class NodeService {
     stored.ifPresent(membersFile::write);
     corosyncFile.write(stored.orElseGet(this::configuredMembers));
     SbdGuard.requireSeparateWatchdog(config.watchdog());
+    manager.awaitHost(this::hostObstacle);
 
     Participant member = participant(document);
     this.lossDetection = member.lossDetection();
@@ -214,6 +220,12 @@ public final class NodeService {
       // that service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
+      Map<String, String> toolVariables =
+          AgentTools.install(
+              config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath(),
+              config.socket(),
+              System.getenv().getOrDefault("RULEMAKER_LAUNCHER", "rulemaker"));
+      alerts.useTools(toolVariables);
       this.tools = toolServer(gate, commands);
       StartedResourceStore started = new StartedFiles(config.runtimePath("started"));
       restartGuard.admit(
@@ -231,11 +243,14 @@ public final class NodeService {
               current,
               sbd,
               started,
+              toolVariables,
               timers,
               launcher,
               clocks.monotonic());
+    } catch (UnsupportedFormatException e) {
+      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+      throw new CommandFailure(ExitCodes.TEMPORARY, e.getMessage(), e);
     }
     this.https =
         new HttpsSwitch(
@@ -257,6 +272,24 @@ public final class NodeService {
         new NodeWatchdog(
             config, current, loop, queryTimers, executor ? () -> false : worker::isIdle);
     this.shutdown = new ServiceShutdown(manager, watchdog);
+  }
+
+  /** Returns what the host still lacks, such as an address that it gets late in its boot. */
+  private Optional<String> hostObstacle() {
+    try {
+      if (config.watchdog() != null) {
+        new LinuxWatchdog(config.watchdog()).check();
+      }
+      if (config.bus() instanceof Bus.JGroups && !config.addresses().isEmpty()) {
+        Addresses.requireUsable(
+            config.node(), config.addresses(), config.members(), config.role().isExecutor());
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    } catch (ClusterLink.LinkException e) {
+      return e.isTemporary() ? Optional.of(e.getMessage()) : Optional.empty();
+    }
   }
 
   /** Returns the stored configuration; null if there is none. */
@@ -300,10 +333,6 @@ public final class NodeService {
   }
 
   private ToolServer toolServer(AccessGate gate, HostedCommands commands) throws IOException {
-    AgentTools.install(
-        config.data().resolve(AgentTools.DIRECTORY),
-        config.socket(),
-        System.getenv().getOrDefault("RULEMAKER_LAUNCHER", "rulemaker"));
     return new ToolServer(
         config.runtimePath(ToolServer.SOCKET_SUFFIX),
         config.socketGroup(),
@@ -314,10 +343,11 @@ public final class NodeService {
   /**
    * Starts all components and joins the cluster.
    *
-   * @throws CommandFailure on a permanent startup error
+   * @throws CommandFailure if the node cannot start
    */
   public void start() throws CommandFailure {
     LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
+    boolean wasClean = restartGuard.mark();
     ThreadPriority.raise();
     loop.start();
     watchdog.start(memberTimers);
@@ -349,8 +379,13 @@ public final class NodeService {
     try {
       network.link.open(network);
     } catch (ClusterLink.LinkException e) {
-      stop(ExitCodes.UNAVAILABLE);
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+      if (wasClean) {
+        ServiceShutdown.close(
+            restartGuard); // The node has not joined, so the next start is safe too.
+      }
+      int exitCode = e.isTemporary() ? ExitCodes.TEMPORARY : ExitCodes.BAD_CONFIGURATION;
+      stop(exitCode);
+      throw new CommandFailure(exitCode, e.getMessage(), e);
     }
     superviseMemberThread();
     if (manager.watchdogMs() > 0) {

@@ -91,7 +91,7 @@ final class ServiceShutdown {
     new Thread(task, "shutdown").start();
   }
 
-  private static void close(AutoCloseable component) {
+  static void close(AutoCloseable component) {
     try {
       component.close();
     } catch (Exception e) {

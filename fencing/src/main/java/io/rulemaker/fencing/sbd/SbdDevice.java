@@ -100,7 +100,8 @@ public record SbdDevice(
 
   /** Returns the agent's own timeout in ms; 0 if it has none. */
   private static long agentTimeoutMs(FenceDevice device, Map<String, String> parameters) {
-    boolean disabled = parameters.getOrDefault("disable_timeout", "").matches("(?i)1|yes|on|true");
+    boolean disabled =
+        parameters.getOrDefault("disable_timeout", "true").matches("(?i)1|yes|on|true");
     return disabled || !device.agent().equals("fence_sbd")
         ? 0
         : Durations.interval(parameters.getOrDefault("power_timeout", "30")).orElse(0);

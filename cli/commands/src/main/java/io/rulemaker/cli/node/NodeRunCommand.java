@@ -23,11 +23,11 @@ import picocli.CommandLine.Mixin;
     exitCodeList = {
       "0:the node shut down gracefully",
       "1:the node left the cluster without a graceful shutdown; see the log",
-      "65:the stored configuration is corrupt in all copies, or has an unknown format",
-      "69:a listen address, the local socket, the keys or a start record is unusable, or the node was"
-          + " fenced",
+      "65:the stored configuration is corrupt in all copies, or a file has an unknown format",
+      "69:the node was fenced, or may have been, and must be rebooted",
       "70:internal error",
-      "78:node.yaml or a policy is invalid"
+      "75:an address, the local socket, the watchdog or a runtime file is unavailable",
+      "78:node.yaml, the keys or a policy is invalid"
     })
 public final class NodeRunCommand implements Callable<Integer> {
 

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import java.util.List;

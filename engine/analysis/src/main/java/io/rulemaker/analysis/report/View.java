@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;

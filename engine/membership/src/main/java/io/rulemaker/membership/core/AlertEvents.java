@@ -1,7 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Reply;
@@ -24,15 +24,15 @@ final class AlertEvents {
         "Operation %s of %s for %s: %s%s"
             .formatted(fencing.action(), fencing.target(), fencing.origin(), outcome, detail);
     String exitCode = fencing.outcome().equals("failed") ? "1" : "0";
-    return Map.of("task", fencing.action(), "rc", exitCode, "desc", description);
+    return Map.of("task", "st_notify_fence", "rc", exitCode, "desc", description);
   }
 
   static Map<String, String> resource(OperationFinished end) {
     OperationResult result = end.result();
     String description =
         result.status() == ExecutionStatus.DONE
-            ? ExitText.of(result.exitCode())
-            : result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            ? ResultText.ofExitCode(result.exitCode())
+            : ResultText.ofState(result.status().code);
     return Map.of(
         "rsc", end.request().resource(),
         "task", end.request().task(),

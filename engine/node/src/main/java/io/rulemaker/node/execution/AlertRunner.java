@@ -1,5 +1,6 @@
 package io.rulemaker.node.execution;
 
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.process.ProcessOutcome;
@@ -8,7 +9,6 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.controller.alert.Alert;
 import io.rulemaker.controller.alert.Timestamps;
 import io.rulemaker.controller.port.AlertEvent;
-import io.rulemaker.node.tools.AgentTools;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -41,7 +41,8 @@ public final class AlertRunner implements AutoCloseable {
   private final String version;
   private final SecretStore store;
   private final Map<String, RecipientQueue> queues = new HashMap<>();
-  private ProcessRunner processes;
+  private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
+  private Map<String, String> toolVariables = Map.of();
   private long sequence;
   private boolean closed;
 
@@ -62,6 +63,11 @@ public final class AlertRunner implements AutoCloseable {
     this.store = store;
     this.alerts = alerts;
     this.version = version;
+  }
+
+  /** Sets the environment variables with which agents find the low-level tools. */
+  public synchronized void useTools(Map<String, String> variables) {
+    toolVariables = variables;
   }
 
   public synchronized void dispatch(AlertEvent event) {
@@ -89,7 +95,7 @@ public final class AlertRunner implements AutoCloseable {
   private Map<String, String> environment(Call call, ResolvedSecrets secrets) {
     Alert alert = call.alert();
     AlertEvent event = call.event();
-    Map<String, String> environment = new HashMap<>(Map.of("PATH", AgentTools.SYSTEM_PATH));
+    Map<String, String> environment = AgentEnvironment.base(toolVariables);
     environment.putAll(secrets.resolve(alert.environment()));
     event.variables().forEach((name, value) -> environment.put("CRM_alert_" + name, value));
     ZonedDateTime time = Instant.ofEpochMilli(event.atMs()).atZone(ZoneId.systemDefault());
@@ -102,14 +108,16 @@ public final class AlertRunner implements AutoCloseable {
     environment.put("CRM_alert_timestamp_epoch", Long.toString(time.toEpochSecond()));
     environment.put(
         "CRM_alert_timestamp_usec", Long.toString(TimeUnit.NANOSECONDS.toMicros(time.getNano())));
+    // Older scripts use the names from before Pacemaker 1.1.15.
+    Map.copyOf(environment)
+        .forEach(
+            (name, value) -> environment.put(name.replace("CRM_alert_", "CRM_notify_"), value));
     return environment;
   }
 
   private void runNext(String id, RecipientQueue queue) {
     while (!closed && queue.running < MAX_CONCURRENT_AGENTS && !queue.waiting.isEmpty()) {
-      if (processes == null) {
-        processes = new ProcessRunner(KILL_GRACE_MS, 1);
-      }
+
       Call call = queue.waiting.remove();
       ResolvedSecrets secrets = new ResolvedSecrets(store);
       ProcessSpec spec =
@@ -154,8 +162,6 @@ public final class AlertRunner implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    if (processes != null) {
-      processes.close();
-    }
+    processes.close();
   }
 }

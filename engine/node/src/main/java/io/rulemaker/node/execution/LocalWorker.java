@@ -31,10 +31,10 @@ import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.safety.SbdGuard;
-import io.rulemaker.node.tools.AgentTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -80,6 +80,7 @@ public final class LocalWorker implements AutoCloseable {
       CurrentConfiguration current,
       SbdGuard sbd,
       StartedResourceStore started,
+      Map<String, String> toolVariables,
       TaskTimer timers,
       TaskTimer launcher,
       Clock clock)
@@ -89,14 +90,13 @@ public final class LocalWorker implements AutoCloseable {
     RunningAgents running = new RunningAgents(config.runtimePath("agents"));
     this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
-    FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
+    FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes, toolVariables);
     DeviceActions actions =
         new DeviceActions(
             fenceAgents, clock, new SbdPrecondition(processes, () -> clusterState(current)));
     AgentRunner devices = new DeviceRunner(fenceAgents, actions, clock, timers);
-    Path tools = config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath();
-    AgentSettings settings =
-        AgentSettings.standard().withEnvironment(AgentTools.environment(tools));
+
+    AgentSettings settings = AgentSettings.standard().withEnvironment(toolVariables);
     AgentRunner agents = new AgentDispatcher(settings, processes, timers);
     AgentRunner logged =
         new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone(), logWriter);

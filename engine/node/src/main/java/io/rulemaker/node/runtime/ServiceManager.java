@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +22,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServiceManager {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
+
+  private static final long RETRY_INTERVAL_MS = 1_000;
+
+  /** Allows for a name server that does not answer, which delays each lookup. */
+  private static final long START_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
   private static final short AF_UNIX = 1;
   private static final int SOCK_DGRAM = 2;
@@ -31,6 +39,7 @@ public final class ServiceManager {
   private final NodeTimers sender = new NodeTimers(1);
 
   private boolean failureLogged;
+  private volatile boolean starting = true;
 
   interface LibC extends Library {
     int socket(int domain, int type, int protocol) throws LastErrorException;
@@ -54,7 +63,38 @@ public final class ServiceManager {
     return socket.isEmpty() ? 0 : watchdogMs;
   }
 
+  /**
+   * Under systemd, waits until nothing prevents the start of the service, and reports the obstacle.
+   * The unit counts as started meanwhile, because the rest of the boot may remove that obstacle.
+   */
+  public void awaitHost(Supplier<Optional<String>> obstacle) {
+    if (socket.isEmpty()) {
+      return;
+    }
+    extendTimeout(START_TIMEOUT_MS);
+    String reported = null;
+    for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
+      if (reported == null) {
+        keepAliveWhileStarting();
+      }
+      if (!found.get().equals(reported)) {
+        reported = found.get();
+        LOG.warn("Waiting to start: {}", reported);
+        sendNotification("READY=1\nSTATUS=Waiting to start: " + reported);
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_INTERVAL_MS));
+    }
+  }
+
+  private void keepAliveWhileStarting() {
+    if (starting) {
+      alive();
+      sender.after(RETRY_INTERVAL_MS, this::keepAliveWhileStarting);
+    }
+  }
+
   public void ready() {
+    starting = false;
     sendNotification("READY=1");
   }
 

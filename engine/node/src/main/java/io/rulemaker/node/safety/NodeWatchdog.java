@@ -89,7 +89,7 @@ public final class NodeWatchdog {
               idle,
               LOG::warn);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+      throw new CommandFailure(ExitCodes.TEMPORARY, e.getMessage(), e);
     }
     used = feeder.appliedTimeoutMs().isPresent();
     reconcile();

@@ -19,34 +19,36 @@ import java.util.function.BooleanSupplier;
  */
 public record RestartGuard(Path marker) implements AutoCloseable {
   /**
-   * Records that the service is starting.
+   * Checks that the service may start.
    *
    * @param storageFencing returns whether the cluster fences with a device that provides unfencing
    * @param started the resources that earlier processes started and did not stop
-   * @throws CommandFailure if the node must reboot first, or the marker cannot be created
+   * @throws CommandFailure if the node must reboot first
    */
   public void admit(BooleanSupplier storageFencing, List<OperationRequest> started)
       throws CommandFailure {
-    if (!Files.exists(marker)) {
-      try {
-        Files.createFile(marker);
-      } catch (IOException e) {
-        throw new CommandFailure(ExitCodes.UNAVAILABLE, "Cannot create " + marker + ": " + e, e);
-      }
-      return;
-    }
+
     List<String> active =
         started.stream()
             .filter(start -> !start.agent().standard().equals("stonith"))
             .map(OperationRequest::resource)
             .sorted()
             .toList();
-    if (!active.isEmpty() && storageFencing.getAsBoolean()) {
+    if (Files.exists(marker) && !active.isEmpty() && storageFencing.getAsBoolean()) {
       throw new CommandFailure(
           ExitCodes.UNAVAILABLE,
           ("Cannot rejoin: the service failed while %s ran here, and the cluster uses"
                   + " storage fencing. Reboot this node, or stop these resources manually and delete %s.")
               .formatted(active, marker));
+    }
+  }
+
+  /** Records that the service is running, and returns false if its previous run has failed. */
+  public boolean mark() throws CommandFailure {
+    try {
+      return marker.toFile().createNewFile();
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.TEMPORARY, "Cannot create " + marker + ": " + e, e);
     }
   }
 

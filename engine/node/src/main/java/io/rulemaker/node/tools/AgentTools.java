@@ -11,14 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Installs the client of {@link ToolServer} for agents, under the name of each tool. Agents thus
  * reach this service even if the host has no tools, or Pacemaker's.
  */
 public final class AgentTools {
-  public static final String SYSTEM_PATH =
-      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  private static final Logger LOG = LoggerFactory.getLogger(AgentTools.class);
 
   /** The name of the tools directory within the data directory. */
   public static final String DIRECTORY = "tools";
@@ -28,13 +29,30 @@ public final class AgentTools {
   private AgentTools() {}
 
   /**
-   * Replaces the content of a directory with the tools.
+   * Replaces the content of a directory with the tools. If it is full, read-only or mounted with
+   * {@code noexec}, agents use the tools of the installation, which the launcher names.
    *
-   * @param programs the directory; must allow execution, which {@code /run} does not on some hosts
    * @param socket the main socket of the node service
    * @param launcher the {@code rulemaker} program, for calls that need their own process
+   * @return the environment variables with which agents find the tools
    */
-  public static void install(Path programs, Path socket, String launcher) throws IOException {
+  public static Map<String, String> install(Path programs, Path socket, String launcher)
+      throws IOException {
+    try {
+      write(programs, socket, launcher);
+      return Map.of("PATH", programs.toString(), "HA_SBIN_DIR", programs.toString());
+    } catch (IOException e) {
+      String installed = System.getProperty("rulemaker.tools");
+      if (installed == null) {
+        throw e;
+      }
+      LOG.info("Agents use the tools in '{}': {}", installed, e.getMessage());
+      return Map.of(
+          "PATH", installed, "HA_SBIN_DIR", installed, "RULEMAKER_SOCKET", socket.toString());
+    }
+  }
+
+  private static void write(Path programs, Path socket, String launcher) throws IOException {
     String text;
     try (InputStream client = AgentTools.class.getResourceAsStream(CLIENT)) {
       text = new String(client.readAllBytes(), UTF_8);
@@ -46,14 +64,12 @@ public final class AgentTools {
     Files.createDirectories(programs, PrivateFiles.DIRECTORY_PERMISSIONS);
     Path program = Files.writeString(programs.resolve(CLIENT), text);
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+    if (!Files.isExecutable(program)) {
+      throw new IOException("'" + programs + "' is mounted with noexec");
+    }
     for (String name : Tools.names()) {
       Files.createSymbolicLink(programs.resolve(name), Path.of(CLIENT));
     }
-  }
-
-  /** Returns the environment variables that agents need to find the tools in a directory. */
-  public static Map<String, String> environment(Path programs) {
-    return Map.of("PATH", programs + ":" + SYSTEM_PATH, "HA_SBIN_DIR", programs.toString());
   }
 
   /** Returns a Perl string literal. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.LocalSockets;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +46,7 @@ class ToolServerTest {
   private static final String USER = System.getProperty("user.name");
 
   @TempDir Path directory;
+  private Map<String, String> toolVariables;
   private ToolServer server;
 
   private record Result(int exitCode, String out, String err) {}
@@ -56,7 +59,8 @@ class ToolServerTest {
   void install() throws IOException {
     Path launcher = Files.writeString(directory.resolve("it's"), "#!/bin/sh\necho own \"$@\"\n");
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-    AgentTools.install(directory.resolve("tools"), directory.resolve("s"), launcher.toString());
+    toolVariables =
+        AgentTools.install(directory.resolve("tools"), directory.resolve("s"), launcher.toString());
   }
 
   @AfterEach
@@ -239,7 +243,7 @@ class ToolServerTest {
   private Result run(String script) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", script);
     builder.environment().clear();
-    builder.environment().putAll(AgentTools.environment(directory.resolve("tools")));
+    builder.environment().putAll(AgentEnvironment.base(toolVariables));
     Process shell = builder.directory(directory.toFile()).start();
     String out = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String err = new String(shell.getErrorStream().readAllBytes(), UTF_8);

@@ -1,6 +1,6 @@
 package io.rulemaker.tools.fencing;
 
-import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.XmlNode;
@@ -102,7 +102,10 @@ final class AgentOptions {
     ProcessOutcome outcome =
         Agents.run(
             new ProcessSpec(
-                command, AgentSettings.BASE_ENVIRONMENT, lines.toString(), timeoutSeconds * 1000));
+                command,
+                AgentEnvironment.fence(Map.of()),
+                lines.toString(),
+                timeoutSeconds * 1000));
     return switch (outcome.ending()) {
       case EXITED -> outcome;
       case TIMED_OUT -> throw ExitStatus.TIMEOUT.exception("%s did not finish in time", agent);

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
@@ -12,7 +13,6 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -152,7 +152,7 @@ final class AgentCatalog {
 
   private String ask(String agent, List<String> command) {
     // The node service may run the agent as root, so it must inherit nothing from the caller.
-    Map<String, String> environment = new HashMap<>(AgentSettings.BASE_ENVIRONMENT);
+    Map<String, String> environment = AgentEnvironment.base(Map.of());
     environment.put("OCF_ROOT", AgentSettings.standard().ocfRoot().toString());
     environment.put("OCF_RESOURCE_INSTANCE", agent.substring(agent.lastIndexOf(':') + 1));
     ProcessOutcome outcome =

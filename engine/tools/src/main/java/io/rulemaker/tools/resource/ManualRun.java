@@ -6,13 +6,13 @@ import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
-import io.rulemaker.analysis.report.ResultText;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.HashOrder;
+import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.config.Parameters;
@@ -65,7 +65,7 @@ final class ManualRun {
   }
 
   static AgentSettings settings(Request request) {
-    Map<String, String> environment = new HashMap<>(AgentSettings.BASE_ENVIRONMENT);
+    Map<String, String> environment = AgentEnvironment.base(Map.of());
     environment.put("OCF_ROOT", AgentSettings.standard().ocfRoot().toString());
     INHERITED_VARIABLES.forEach(
         name ->

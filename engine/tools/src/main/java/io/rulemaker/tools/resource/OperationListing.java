@@ -1,11 +1,11 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.ResultText;
 import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;

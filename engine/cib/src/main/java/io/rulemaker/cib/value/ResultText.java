@@ -1,6 +1,5 @@
-package io.rulemaker.analysis.report;
+package io.rulemaker.cib.value;
 
-import io.rulemaker.cib.value.ExitText;
 import java.util.List;
 
 /** The text that Pacemaker 2.1 uses to describe the result of an operation. */
@@ -42,7 +41,7 @@ public final class ResultText {
   }
 
   /** Formats a positive duration such as {@code 1m30s}, {@code 1.250s} or {@code 20ms}. */
-  static String ofDuration(long ms) {
+  public static String ofDuration(long ms) {
     StringBuilder text = new StringBuilder();
     long rest = ms;
     for (int i = 0; i < UNIT_MS.size(); i++) {
