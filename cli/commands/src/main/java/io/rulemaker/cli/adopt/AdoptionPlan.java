@@ -54,6 +54,7 @@ public final class AdoptionPlan {
     AdoptionBlockers.findUnfenceable(cib, SbdDevice.split(SbdSettings.read(sbd).disks()), findings);
     TimeoutCheck.errors(cib, LossDetection.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
+    HostSettings.LOCAL.differences().forEach(findings::note);
     runsBooth =
         AgentUse.of(configuration).stream()
             .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
@@ -157,6 +158,11 @@ public final class AdoptionPlan {
     settings.put(LossDetection.PROPERTY, lossDetection.toString());
     settings.putAll(former.quorum());
     settings.putAll(nodeOptions());
+    HostSettings.LOCAL
+        .variables()
+        .keySet()
+        .forEach(
+            name -> settings.put(name, "copied from Pacemaker's environment file by --switch"));
     return new AdoptionReport(
         former.name(),
         former.members(),

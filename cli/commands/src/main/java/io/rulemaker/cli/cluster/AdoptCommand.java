@@ -16,6 +16,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.AdoptionReport;
+import io.rulemaker.cli.adopt.HostSettings;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
@@ -236,7 +237,8 @@ public final class AdoptCommand implements Callable<Integer> {
     PreviousClusterSettings former = plan.former();
     Map<String, String> members = new LinkedHashMap<>();
     for (Map.Entry<String, List<String>> member : former.members().entrySet()) {
-      List<String> addresses = member.getValue().stream().map(host -> host + ":" + port).toList();
+      List<String> addresses =
+          AddressArgumentParser.read(member.getKey(), String.join(",", member.getValue()), port);
       members.put(member.getKey(), String.join(",", addresses));
     }
     String self = ClusterCommand.member(node, members.keySet());
@@ -278,6 +280,8 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, running());
     }
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
+    HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
+    HostSettings.LOCAL.carryOver();
     run("sh", "-c", pacemaker.formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(

@@ -367,4 +367,11 @@ class AdoptCommandTest {
     assertEquals(ExitCodes.BAD_INPUT, adopt("--force"));
     assertPrinted(error);
   }
+
+  @Test
+  void adoptsIpv6Addresses() throws Exception {
+    corosync(2, "", "");
+    Files.writeString(membership, Files.readString(membership).replace("10.0.0.", "fd77::"));
+    assertEquals(List.of("[fd77::1]:7800"), adopted().addresses());
+  }
 }
