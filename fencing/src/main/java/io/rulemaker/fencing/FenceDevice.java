@@ -45,7 +45,7 @@ public final class FenceDevice {
     this.parameters = new TreeMap<>();
     configured.forEach(
         (name, value) -> {
-          boolean isSetting = name.startsWith("pcmk_") || name.equals("provides");
+          boolean isSetting = name.matches("pcmk_.*|provides|crm_feature_set");
           (isSetting ? settings : parameters).put(name, value);
         });
     // action=off is the deprecated form of pcmk_reboot_action=off.
