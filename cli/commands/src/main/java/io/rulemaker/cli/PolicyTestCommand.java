@@ -104,7 +104,9 @@ final class PolicyTestCommand implements Callable<Integer> {
       }
       rules.removeAll(covered);
       for (Derivation rule : rules) {
-        String problem = rule + " is not covered by any test; add a test in which it fires";
+        String problem =
+            rule
+                + " is not covered by any test; add a test in which it fires, and no other rule draws the same conclusion";
         if (failUncovered) {
           add(rule.policy(), rule.rule(), List.of(problem));
         } else {

@@ -8,9 +8,10 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the policies, unit tests and scenarios in a directory and its subdirectories. */
@@ -27,10 +28,17 @@ final class ProjectFiles {
 
   /** Returns the policies and YAML files, sorted, except hidden files and build output. */
   static List<Path> in(Path root) {
+    return in(root, new HashSet<>());
+  }
+
+  private static List<Path> in(Path root, Set<Path> visited) {
     if (!Files.isDirectory(root)) {
       return List.of(root);
     }
     try (Stream<Path> entries = Files.list(root)) {
+      if (!visited.add(root.toRealPath())) {
+        return List.of(); // A symbolic link leads here too.
+      }
       return entries
           .filter(
               entry ->
@@ -38,11 +46,9 @@ final class ProjectFiles {
                       .getFileName()
                       .toString()
                       .matches(
-                          Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                              ? "(?!target$)[^.].*"
-                              : "[^.].*\\.(drl|ya?ml)"))
+                          Files.isDirectory(entry) ? "(?!target$)[^.].*" : "[^.].*\\.(drl|ya?ml)"))
           .sorted()
-          .flatMap(entry -> in(entry).stream())
+          .flatMap(entry -> in(entry, visited).stream())
           .toList();
     } catch (IOException e) {
       throw AdminException.cannotRead(root, e);

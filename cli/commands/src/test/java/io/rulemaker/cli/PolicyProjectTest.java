@@ -129,4 +129,23 @@ class PolicyProjectTest {
       run(0, "replay @");
     }
   }
+
+  @Test
+  void followsEachSymbolicLinkOnce() throws IOException {
+    write("shared/home.drl", BAN.formatted("n1"));
+    write("shared/a.yaml", "- {name: banned, given: [ClusterNode: {name: n1}], expect: [NodeBan]}");
+    Path project = Files.createDirectory(directory.resolve("project"));
+    Files.createSymbolicLink(project.resolve("shared"), directory.resolve("shared"));
+    Files.createSymbolicLink(project.resolve("loop"), project);
+
+    assertEquals("1 passed, 0 failed\n", run(0, "policy test @/project"));
+  }
+
+  @Test
+  void writesNothingIfFileIsInPlaceOfDirectory() throws IOException {
+    write("schemas", "");
+
+    assertTrue(run(74, "policy init @").contains("is not a directory"));
+    assertFalse(Files.exists(directory.resolve("cordon.drl")));
+  }
 }

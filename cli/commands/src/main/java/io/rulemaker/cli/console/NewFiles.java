@@ -22,6 +22,9 @@ public final class NewFiles {
         throw AdminException.cannotWrite(file, new IOException("it is outside " + directory));
       } else if (Files.exists(file)) {
         throw AdminException.cannotWrite(file, new FileAlreadyExistsException(file.toString()));
+      } else if (Files.isRegularFile(file.toAbsolutePath().getParent())) {
+        throw AdminException.cannotWrite(
+            file, new IOException(file.getParent() + " is not a directory"));
       }
     }
     files.forEach(
