@@ -19,10 +19,17 @@ final class DocumentedCommands {
    */
   record HostCommand(String host, String text) {}
 
-  /** Returns all tutorials, including translations. */
+  /**
+   * Returns the tutorials that set up a cluster, including translations. {@link
+   * IncidentExportLabTest} follows the one about policies, in which the reader edits files.
+   */
   static List<Path> tutorials() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("..", "docs", "tutorials"))) {
-      return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
+      return files
+          .filter(file -> file.toString().endsWith(".md"))
+          .filter(file -> !file.endsWith("fix-a-policy.md"))
+          .sorted()
+          .toList();
     }
   }
 
