@@ -40,9 +40,11 @@ public final class AgentEnvironment {
                 "0",
                 "OCF_OUTPUT_FORMAT",
                 "text"));
-    // For the service, systemd has read the same files, and the drop-ins of the unit.
-    environment.putAll(
-        own.containsKey("NOTIFY_SOCKET") ? own : EnvironmentFile.read(etc, "sbd", "rulemaker"));
+    if (own.containsKey("NOTIFY_SOCKET")) {
+      environment.putAll(own);
+    }
+    // The unit does not read these files, because a PATH or JAVA_HOME could break the service.
+    environment.putAll(EnvironmentFile.read(etc, "sbd", "rulemaker"));
     environment.keySet().removeIf(name -> name.matches(SERVICE_VARIABLES));
     environment.merge("PATH", SYSTEM_PATH, AgentEnvironment::joinPaths);
     environment.put("PCMK_service", "pacemaker-execd");

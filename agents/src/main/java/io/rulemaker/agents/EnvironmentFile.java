@@ -44,7 +44,7 @@ public final class EnvironmentFile {
           byte[] content = Files.readAllBytes(etc.resolve(directory).resolve(service));
           variables.putAll(parse(new String(content, StandardCharsets.UTF_8)));
         } catch (IOException e) {
-          // Each file is optional, as in the unit.
+          // Each file is optional.
         }
       }
     }

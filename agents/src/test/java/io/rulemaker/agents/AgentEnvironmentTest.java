@@ -25,6 +25,8 @@ class AgentEnvironmentTest {
     assertTrue(environment.get("PATH").matches("/opt/bin:.*:/usr/bin:.*"));
     assertNull(environment.get("a"));
     assertNull(environment.get("CIB_file"));
+    assertEquals(
+        environment, AgentEnvironment.ofHost(Map.of("NOTIFY_SOCKET", "s", "PATH", "/bin"), etc));
   }
 
   @Test
