@@ -26,6 +26,7 @@ import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.channel.LocalServer;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.CorosyncFile;
+import io.rulemaker.node.config.DataMount;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
@@ -144,6 +145,7 @@ public final class NodeService {
     this.current = new CurrentConfiguration(written.node(), clocks.wall());
     this.store =
         new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
+    manager.awaitHost(() -> DataMount.LOCAL.obstacle(written.data()));
     MemberDocument document = load();
     Optional<Members> stored = document == null ? Optional.empty() : Members.of(document.cib());
     this.config = stored.map(written::withMembers).orElse(written);
