@@ -20,6 +20,15 @@ import java.util.stream.Stream;
 public record HostSettings(Path etc) {
   public static final HostSettings LOCAL = new HostSettings(Path.of("/etc"));
 
+  private static final List<String> UNIT_DIRECTORIES =
+      List.of(
+          "etc/systemd/system",
+          "etc/systemd/system.control",
+          "run/systemd/system",
+          "run/systemd/system.control",
+          "usr/local/lib/systemd/system",
+          "usr/lib/systemd/system");
+
   /** Returns the variables for agents that Rulemaker's environment file does not set yet. */
   Map<String, String> variables() {
     Map<String, String> variables = EnvironmentFile.read(etc, "pacemaker");
@@ -44,17 +53,16 @@ public record HostSettings(Path etc) {
                     name + " has another value in Rulemaker's environment file, which is kept");
               }
             });
-    for (Path units :
-        List.of(etc.resolve("systemd/system"), etc.resolveSibling("run/systemd/system"))) {
+    for (String directory : UNIT_DIRECTORIES) {
+      Path units = etc.resolveSibling(directory);
+      // The distribution's own units are no difference, but drop-ins beside them are.
+      String changes =
+          "(pacemaker|corosync)\\.service(\\.d/.*\\.conf|\\.(requires|wants)/.*)"
+              + (directory.startsWith("usr/lib") ? "" : "?");
       if (Files.isDirectory(units)) {
         try (Stream<Path> files = Files.walk(units, 2)) {
           files
-              .filter(
-                  file ->
-                      units
-                          .relativize(file)
-                          .toString()
-                          .matches("(pacemaker|corosync)\\.service(\\.d/.*\\.conf)?"))
+              .filter(file -> units.relativize(file).toString().matches(changes))
               .sorted()
               .forEach(
                   file ->

@@ -18,7 +18,7 @@ class HostSettingsTest {
   @TempDir Path root;
 
   private void write(String name, String text) throws IOException {
-    Path file = root.resolve("etc").resolve(name);
+    Path file = root.resolve("etc").resolve(name).normalize();
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
   }
@@ -32,6 +32,9 @@ class HostSettingsTest {
     write(directory + "/rulemaker", "TZ=CET");
     write("systemd/system/pacemaker.service.d/iscsi.conf", "");
     write("systemd/system/multi-user.target.wants/pacemaker.service", "");
+    write("systemd/system.control/pacemaker.service.d/limit.conf", "");
+    write("../usr/lib/systemd/system/corosync.service", "");
+    write("../usr/lib/systemd/system/corosync.service.requires/vpn.service", "");
     HostSettings settings = new HostSettings(root.resolve("etc"));
 
     settings.carryOver();
@@ -43,7 +46,9 @@ class HostSettingsTest {
         List.of(
             "PCMK_node_start_state=standby .*",
             "TZ has another value.*",
-            ".*/iscsi.conf is not carried over.*"),
+            ".*/iscsi.conf is not carried over.*",
+            ".*/limit.conf is not carried over.*",
+            ".*/vpn.service is not carried over.*"),
         settings.differences());
   }
 }
