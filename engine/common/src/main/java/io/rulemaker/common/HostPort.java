@@ -50,6 +50,15 @@ public record HostPort(String host, int port) {
     return new HostPort(address.getAddress().getHostAddress(), address.getPort());
   }
 
+  /** Returns whether the host is a name or the address of one host. Names are not resolved. */
+  public boolean isUnicast() {
+    if (!InetAddresses.isInetAddress(host)) {
+      return !host.matches("[\\d.]+");
+    }
+    var address = InetAddresses.forString(host.replaceFirst("%.*", ""));
+    return !address.isAnyLocalAddress() && !address.isMulticastAddress();
+  }
+
   /** Looks up the host. The result is unresolved if that fails. */
   public InetSocketAddress resolve() {
     return new InetSocketAddress(host, port);

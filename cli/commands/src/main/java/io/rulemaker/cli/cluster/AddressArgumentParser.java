@@ -32,7 +32,12 @@ final class AddressArgumentParser {
     }
     List<String> addresses = new ArrayList<>();
     for (String address : (typed.isEmpty() ? lookUp(name) : typed).split(",")) {
-      addresses.add(parse(address, port).toString());
+      HostPort parsed = parse(address, port);
+      if (!parsed.isUnicast()) {
+        throw INVALID_ARGUMENT.exception(
+            "Invalid address '%s': expected the name or IP address of one host.", address);
+      }
+      addresses.add(parsed.toString());
     }
     return addresses;
   }
