@@ -75,6 +75,8 @@ class JsonOutputTest {
       recipe apply = web ip=10.0.0.9 name=w
       policy (load|try|check) = DIR/a.drl
       policy remove = a.drl
+      policy init = DIR/project
+      incident export = --out DIR/incident
       explain = --live db
       simulate|verify|survive = --live
       """;

@@ -98,7 +98,7 @@ class ReplayPageTest {
     openReplay(Files.writeString(directory.resolve("rejoin.yaml"), scenario), 1);
     browser.await("document.querySelector('.verdict.bad')?.innerText.includes('web runs on n1')");
     browser.await("document.querySelector('.steps').innerText.includes('Step 1: n1 loses power')");
-    browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
+    browser.await("document.querySelector('details[open]').innerText.includes('constraint home')");
     browser.await("document.querySelectorAll('.node:not(.away)').length === 2");
   }
 

@@ -24,6 +24,7 @@ import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
@@ -266,7 +267,8 @@ public final class FakeCluster implements LiveConnection {
     if (command instanceof Command.GetIncidents cmd) {
       receivedCommands.remove(command);
       return cmd.incident() == null || cmd.incident().equals(account.incidents().get(0).id())
-          ? new Reply.Analyzed(account)
+          ? new Reply.Analyzed(
+              cmd.export() ? new IncidentExport(Map.of("scenario.yaml", "")) : account)
           : new Reply.Refused(Reply.Kind.INVALID, "there is no such incident");
     }
     if (command instanceof Command.GetVersions cmd) {
