@@ -300,6 +300,20 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
   }
 
   @Test
+  void repeatedRefreshIsProbedAtOnceIfProbesAreDisabled() {
+    start(PROMOTED_ON_C + "property enable-startup-probes=false\n");
+
+    for (int round = 1; round <= 2; round++) {
+      cluster
+          .machine("a")
+          .answer(new Command.SubmitEvent(new Event.HistoryCleared(null, null, false)));
+      cluster.run(2_000);
+
+      assertEquals(Set.of(), reportedHolders(), "refresh " + round);
+    }
+  }
+
+  @Test
   void runningInstanceIsNotStartedAgainIfProbesAreDisabled() {
     start(PROMOTED_ON_C + "property enable-startup-probes=false\n");
     cluster.performed.clear();

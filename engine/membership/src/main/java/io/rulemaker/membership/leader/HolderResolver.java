@@ -268,6 +268,10 @@ final class HolderResolver {
    * or nodes for which probes are disabled.
    */
   private void findOverlooked(TransitionPlan decision) {
+    // Only an attempt that has failed delays the next one.
+    attempted.removeIf(
+        holder ->
+            overlooked.containsKey(holder) && decision.isActive(holder.resource(), holder.node()));
     overlooked.clear();
     migrations.keySet().removeIf(target -> !guard.isHeld(target));
     disowned.removeIf(holder -> !guard.isHeld(holder));
