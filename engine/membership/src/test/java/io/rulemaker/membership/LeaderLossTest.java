@@ -48,6 +48,24 @@ class LeaderLossTest {
   }
 
   @Test
+  void replacesLeaderThatCannotReceiveBeforeWatchdogsExpire() {
+    ScriptedCluster cluster = WatchdogClusters.three("c", "loss-detection=7s");
+    cluster.startAll();
+    cluster.settle();
+    assertEquals("a", cluster.machine("c").state().leader());
+    cluster.performed.clear();
+
+    cluster.virtual.network().cut("b", "a");
+    cluster.virtual.network().cut("c", "a");
+    cluster.run(60_000);
+
+    assertTrue(cluster.machine("c").up(), "the healthy follower was reset");
+    assertTrue(cluster.machine("c").state().quorate());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(performed(cluster).stream().noneMatch(action -> action.contains("db_st")));
+  }
+
+  @Test
   void newLeaderDoesNotResendUnchangedHistories() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.statuses.clear();

@@ -84,13 +84,16 @@ final class LeaderMessageHandler {
   /**
    * Responds to a heartbeat that lists this member as a follower. Returns the follower state with a
    * renewed lease.
+   *
+   * @param previous the state of this member; null if it is not a follower yet
    */
-  Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
+  Follower handleHeartbeat(Follower previous, String leader, MemberMessage.Heartbeat heartbeat) {
     self.lease().use(heartbeat.lossDetection(), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     watchdog.recordMigrationTargets(heartbeat);
-    out.timer(Timers.LEADER_SILENT, self.responseTimeoutMs() + 1);
+    long untilMs = abandonAtMs(previous, heartbeat);
+    out.timer(Timers.LEADER_SILENT, untilMs - self.nowMs() + 1);
     if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {
       quorum.counter().recordAllMembersSeen();
     }
@@ -117,10 +120,25 @@ final class LeaderMessageHandler {
     return new Follower(
         leader,
         heartbeat.term(),
-        self.nowMs() + self.responseTimeoutMs(),
+        untilMs,
         heartbeat.validUntilMs(self.instance()),
         heartbeat.quorate(),
         fenced);
+  }
+
+  /**
+   * Returns when to abandon the leader, in ms: one response timeout after it was last known to
+   * receive messages. A heartbeat shows that by echoing a new response of this member, or by
+   * reporting a quorum, which has responded within the last lease.
+   */
+  private long abandonAtMs(Follower previous, MemberMessage.Heartbeat heartbeat) {
+    long renewedMs = self.nowMs() + self.responseTimeoutMs();
+    if (previous == null || previous.leaseUntilMs() != heartbeat.validUntilMs(self.instance())) {
+      return renewedMs;
+    }
+    return heartbeat.quorate()
+        ? Math.max(previous.untilMs(), renewedMs - self.leaseMs())
+        : previous.untilMs();
   }
 
   /**

@@ -22,7 +22,7 @@ sealed interface MemberState {
   /**
    * The member accepts the actions and updates of a leader.
    *
-   * @param untilMs the monotonic time at which it abandons the leader unless a heartbeat arrives
+   * @param untilMs the monotonic time at which it abandons the leader unless a heartbeat renews it
    * @param leaseUntilMs the monotonic time after which the last heartbeat may be outdated
    * @param quorate whether the leader has quorum, according to its last heartbeat
    * @param fenced whether this member is being fenced, according to that heartbeat

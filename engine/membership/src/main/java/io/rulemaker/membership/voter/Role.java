@@ -259,7 +259,7 @@ final class Role {
         out.send(leader, new MemberMessage.ForwardRequest(-1, shutdown));
       }
     }
-    state.transitionTo(leaderMessages.handleHeartbeat(leader, heartbeat));
+    state.transitionTo(leaderMessages.handleHeartbeat(state.follower(), leader, heartbeat));
     if (heartbeat.quorate()) {
       candidacy.rules().allowRegrouping();
     }
