@@ -11,6 +11,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import io.rulemaker.scheduler.summary.OutOfService;
 import java.util.List;
@@ -76,7 +77,9 @@ final class VerifyCommand implements Callable<Integer> {
     if (input.isLive()) {
       ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
       OutOfService.of(new Scheduler(PolicySet.builtIn()).observe(now))
-          .map(out -> new Problem(Severity.WARNING, null, out.problem(), out.advice()))
+          .map(
+              out ->
+                  new Problem(Severity.WARNING, Code.CANNOT_RUN, null, out.problem(), out.advice()))
           .ifPresent(problems::add);
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();

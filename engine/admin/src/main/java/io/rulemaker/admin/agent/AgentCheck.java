@@ -6,6 +6,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,6 +102,6 @@ public final class AgentCheck {
   }
 
   private static Problem warning(String message, String remedy) {
-    return new Problem(Severity.WARNING, null, message, remedy);
+    return new Problem(Severity.WARNING, Code.AGENT_METADATA, null, message, remedy);
   }
 }

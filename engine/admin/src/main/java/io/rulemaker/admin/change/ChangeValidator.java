@@ -18,6 +18,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
@@ -140,7 +141,7 @@ record ChangeValidator(
     for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
       // Fencing without a device is no error in an empty cluster, but the resources did not cause
       // it.
-      boolean exposed = firstResources && String.valueOf(problem.where()).startsWith("<crm_config");
+      boolean exposed = firstResources && problem.code() == Code.NO_FENCE_DEVICE;
       if (problem.severity() == Severity.ERROR && !tolerated.test(problem) && !exposed) {
         errors.add(problem);
       } else {

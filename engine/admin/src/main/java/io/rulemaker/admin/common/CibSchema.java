@@ -12,6 +12,7 @@ import io.rulemaker.analysis.verify.KnownSettings;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,6 +206,7 @@ public final class CibSchema {
             text ->
                 new Problem(
                     Problem.Severity.ERROR,
+                    Code.SCHEMA_VIOLATION,
                     null,
                     "the configuration violates the schema " + LATEST + ": " + text,
                     "correct it, because pcs and crmsh cannot change such a configuration"));

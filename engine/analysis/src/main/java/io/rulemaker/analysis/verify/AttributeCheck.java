@@ -9,6 +9,7 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,7 @@ final class AttributeCheck {
                 ? "ocf:pacemaker:ping"
                 : "ocf:heartbeat:ethmonitor";
         cluster.warn(
+            Code.UNMATCHED_ATTRIBUTE,
             unset.location(),
             "no resource sets node attribute '" + unset.name() + "'",
             remedy(unreadAttributes(), "add a cloned resource " + agent));
@@ -74,6 +76,7 @@ final class AttributeCheck {
                 .anyMatch(
                     expression -> bansWhileUnset(expression) && matches(expression, healthy))) {
           cluster.warn(
+              Code.QUESTIONABLE_CONSTRAINT,
               location,
               "the rule bans even a healthy node, on which '%s' sets '%s' to %s"
                   .formatted(agent.resource(), agent.attribute(), healthy),
@@ -99,11 +102,12 @@ final class AttributeCheck {
     if (attribute.startsWith("#")) {
       String message = "unknown built-in node attribute '" + attribute + "'";
       SpellingSuggester.suggest(attribute, BUILT_IN)
-          .ifPresent(remedy -> cluster.warn(location, message, remedy));
+          .ifPresent(remedy -> cluster.warn(Code.UNMATCHED_ATTRIBUTE, location, message, remedy));
     }
     Primitive writer = writers.get(attribute);
     if (writer != null && !(writer.top() instanceof Clone) && cluster.nodes.size() > 1) {
       cluster.warn(
+          Code.UNMATCHED_ATTRIBUTE,
           location,
           "node attribute '%s' is set on only one node, the one that runs '%s'"
               .formatted(attribute, writer.id),
@@ -121,6 +125,7 @@ final class AttributeCheck {
       boolean suspect = !unread.isEmpty() || bansWhileUnset(unset.reader());
       if (suspect && !hasDefaultName(unset) && !mayBeSetByOtherAgent(unset.name())) {
         cluster.warn(
+            Code.UNMATCHED_ATTRIBUTE,
             unset.location(),
             "no node has, and no known agent sets, node attribute '" + unset.name() + "'",
             remedy(unread, "check its name, and that an agent or a script sets it"));
@@ -128,6 +133,7 @@ final class AttributeCheck {
     }
     for (String attribute : unread) {
       cluster.warn(
+          Code.UNMATCHED_ATTRIBUTE,
           writers.get(attribute).config.definition(),
           "the resource sets node attribute '" + attribute + "', but no rule reads it",
           "add a location rule such as '-inf: not_defined %1$s or %1$s lte 0'"

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.Collection;
 import java.util.HashMap;
@@ -79,6 +80,7 @@ final class ColocationCycles {
     }
     if (together != null) {
       cluster.error(
+          Code.CONFLICTING_CONSTRAINTS,
           antiColocation,
           "'%s' must run apart from '%s', but '%s' requires them to run together"
               .formatted(pair.from(), pair.to(), together.id()),
@@ -89,6 +91,7 @@ final class ColocationCycles {
   private void report(Set<String> cycle) {
     Collection<Element> constraints = cycles.constraintsWithin(cycle).values();
     cluster.warn(
+        Code.CYCLE,
         constraints.stream().findFirst().orElse(null),
         "mandatory colocations %s form a cycle through %s: the placement order is undefined"
             .formatted(constraints.stream().map(Element::id).distinct().toList(), cycle),

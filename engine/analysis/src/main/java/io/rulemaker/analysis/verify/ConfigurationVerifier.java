@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +25,7 @@ public final class ConfigurationVerifier {
   private static final Problem PAUSED_WATCHDOG =
       new Problem(
           Problem.Severity.WARNING,
+          Code.UNSAFE,
           "<crm_config>",
           "watchdog fencing is unsafe on virtual machines: softdog and emulated watchdogs stop while"
               + " the machine is paused, so its resources can be active twice when it resumes",
@@ -61,7 +63,10 @@ public final class ConfigurationVerifier {
       checkRules(cluster, configuration);
       checkIntegrations(cluster, configuration);
       UnsupportedResources.find(configuration).stream()
-          .map(text -> new Problem(Problem.Severity.ERROR, null, text, UNSUPPORTED))
+          .map(
+              text ->
+                  new Problem(
+                      Problem.Severity.ERROR, Code.UNSUPPORTED_RESOURCE, null, text, UNSUPPORTED))
           .forEach(cluster.problems::add);
     }
     OptionCheck options = new OptionCheck(cluster, guessOptions);
@@ -132,6 +137,7 @@ public final class ConfigurationVerifier {
     String end = Lifetime.end(location);
     return new Problem(
         Problem.Severity.WARNING,
+        Code.QUESTIONABLE_CONSTRAINT,
         location.toString(),
         "this constraint was created by a command such as move or ban, and "
             + (end == null ? "never expires" : "expires at '" + end + "'"),
@@ -152,7 +158,10 @@ public final class ConfigurationVerifier {
     for (Element integration : configuration.childrenOf(Integration.SECTION)) {
       String where = "<integration id=\"" + integration.id() + "\">";
       Integration.problemOf(integration)
-          .map(text -> new Problem(Problem.Severity.ERROR, where, text, "fix or remove it"))
+          .map(
+              text ->
+                  new Problem(
+                      Problem.Severity.ERROR, Code.INVALID_VALUE, where, text, "fix or remove it"))
           .ifPresent(cluster.problems::add);
     }
   }

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
@@ -26,6 +27,7 @@ record ConstraintCheck(Cluster cluster) {
         case "rsc_ticket" -> checkTicket(constraint);
         default ->
             cluster.error(
+                Code.UNKNOWN_SETTING,
                 constraint,
                 "<" + constraint.name() + "> is ignored because it is not a constraint type",
                 "use rsc_location, rsc_colocation, rsc_order or rsc_ticket");
@@ -44,14 +46,18 @@ record ConstraintCheck(Cluster cluster) {
     if (rules.isEmpty()) {
       checkNode(location);
       if (!location.has("score") && location.child("resource_set") == null) {
-        cluster.error(location, "the score is missing", "add a score");
+        cluster.error(Code.MISSING_SETTING, location, "the score is missing", "add a score");
       }
       checkScore(location);
     }
     for (Element rule :
         rules.stream().map(cluster.document::resolve).filter(Objects::nonNull).toList()) {
       if (!rule.has("score") && !rule.has("score-attribute")) {
-        cluster.error(rule, "the rule has no score; using 0", "add a score or a score-attribute");
+        cluster.error(
+            Code.MISSING_SETTING,
+            rule,
+            "the rule has no score; using 0",
+            "add a score or a score-attribute");
       }
       checkScore(rule);
     }
@@ -61,12 +67,19 @@ record ConstraintCheck(Cluster cluster) {
     ResourcePattern compiled = ResourcePattern.compile(pattern);
     if (compiled == null) {
       cluster.error(
+          Code.INVALID_VALUE,
           location,
           "rsc-pattern '" + pattern + "' is not a valid regular expression",
-          "correct the pattern");
+          "correct the pattern",
+          "rsc-pattern",
+          pattern,
+          location.id());
     } else if (cluster.resources.stream().noneMatch(each -> compiled.match(each.id) != null)) {
       cluster.warn(
-          location, "rsc-pattern '" + pattern + "' matches no resource", "correct the pattern");
+          Code.NO_EFFECT,
+          location,
+          "rsc-pattern '" + pattern + "' matches no resource",
+          "correct the pattern");
     }
   }
 
@@ -74,11 +87,13 @@ record ConstraintCheck(Cluster cluster) {
     String node = location.get("node");
     if (node == null) {
       cluster.error(
+          Code.MISSING_SETTING,
           location,
           "the constraint has neither a node nor a rule",
           "add node and score, or a rule");
     } else if (cluster.nodes.named(node) == null) {
       cluster.warn(
+          Code.UNKNOWN_REFERENCE,
           location,
           "node '" + node + "' does not exist: the constraint has no effect",
           "specify a configured node, or remove the constraint");
@@ -92,18 +107,26 @@ record ConstraintCheck(Cluster cluster) {
       String rsc = colocation.get("rsc");
       if (rsc != null && rsc.equals(colocation.get("with-rsc"))) {
         cluster.error(
-            colocation, "resource '" + rsc + "' is colocated with itself", "remove the constraint");
+            Code.SELF_REFERENCE,
+            colocation,
+            "resource '" + rsc + "' is colocated with itself",
+            "remove the constraint");
       }
       if (cluster.isTemplateOrTag(rsc) && cluster.isTemplateOrTag(colocation.get("with-rsc"))) {
         cluster.error(
+            Code.TWO_TEMPLATES,
             colocation,
             "both sides are templates or tags; the constraint is ignored",
-            "use a constraint for each, or resource sets");
+            "use a constraint for each, or resource sets",
+            colocation.id());
       }
     }
     if (!colocation.has("score") && colocation.child("resource_set") == null) {
       cluster.error(
-          colocation, "the constraint has no effect because it has no score", "add a score");
+          Code.MISSING_SETTING,
+          colocation,
+          "the constraint has no effect because it has no score",
+          "add a score");
     }
     checkScore(colocation);
     checkPromotedRole(colocation, "rsc", "rsc-role");
@@ -119,7 +142,10 @@ record ConstraintCheck(Cluster cluster) {
           && first.equals(order.get("then"))
           && order.get("first-action", "start").equals(order.get("then-action", "start"))) {
         cluster.error(
-            order, "resource '" + first + "' is ordered after itself", "remove the constraint");
+            Code.SELF_REFERENCE,
+            order,
+            "resource '" + first + "' is ordered after itself",
+            "remove the constraint");
       }
       checkPromoteAction(order, "first", "first-action");
       checkPromoteAction(order, "then", "then-action");
@@ -127,7 +153,13 @@ record ConstraintCheck(Cluster cluster) {
     checkScore(order);
     if ("serialize".equalsIgnoreCase(order.get("kind"))
         && Booleans.isTrue(order.get("symmetrical"))) {
-      cluster.error(order, "kind 'Serialize' cannot be symmetrical", "set symmetrical=false");
+      cluster.error(
+          Code.CONFLICTING_SETTINGS,
+          order,
+          "kind 'Serialize' cannot be symmetrical",
+          "set symmetrical=false",
+          "symmetrical",
+          order.id());
     }
   }
 
@@ -140,11 +172,13 @@ record ConstraintCheck(Cluster cluster) {
           actionName + " '" + action + "' of '" + resource.id + "', which is not promotable";
       if (side.equals("first") && action.equals("promote")) {
         cluster.error(
+            Code.NOT_PROMOTABLE,
             order,
             what + ": the dependent resource will never start",
             "use start, or set promotable=true for its clone");
       } else {
         cluster.warn(
+            Code.NOT_PROMOTABLE,
             order,
             what + ": the constraint has no effect",
             "use start or stop, or make its clone promotable");
@@ -158,6 +192,7 @@ record ConstraintCheck(Cluster cluster) {
         && !promotable(resource)
         && Role.parse(colocation.get(attribute)).orElse(Role.UNKNOWN) == Role.PROMOTED) {
       cluster.error(
+          Code.NOT_PROMOTABLE,
           colocation,
           "%s '%s' of '%s', which is not promotable: the resources are not kept together"
               .formatted(attribute, colocation.get(attribute), resource.id),
@@ -175,7 +210,7 @@ record ConstraintCheck(Cluster cluster) {
   private void checkTicket(Element constraint) {
     String ticket = constraint.get("ticket");
     if (ticket == null) {
-      cluster.error(constraint, "the ticket is missing", "specify a ticket");
+      cluster.error(Code.MISSING_SETTING, constraint, "the ticket is missing", "specify a ticket");
     } else {
       checkTicketState(constraint, ticket);
     }
@@ -185,10 +220,13 @@ record ConstraintCheck(Cluster cluster) {
     if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
         && !cluster.options().fencingEnabled) {
       cluster.error(
+          Code.REQUIRES_FENCING,
           constraint,
           "loss-policy 'fence' requires fencing; using stop for ticket '%s'"
               .formatted(constraint.get("ticket")),
-          "enable fencing");
+          "enable fencing",
+          "loss-policy",
+          constraint.get("ticket"));
     }
   }
 
@@ -207,6 +245,7 @@ record ConstraintCheck(Cluster cluster) {
       return;
     }
     cluster.warn(
+        Code.CANNOT_RUN,
         constraint,
         "ticket '" + ticket + "' has never been granted: resources that depend on it will not run",
         "grant the ticket, or correct its name");
@@ -217,7 +256,10 @@ record ConstraintCheck(Cluster cluster) {
     for (Element set : new ConstraintReferences(cluster).sets(constraint)) {
       if (set.child("resource_ref") == null) {
         cluster.error(
-            set, "the set contains no resources", "add a resource_ref, or remove the set");
+            Code.MISSING_SETTING,
+            set,
+            "the set contains no resources",
+            "add a resource_ref, or remove the set");
       }
       set.children("resource_ref").forEach(reference -> checkExists(set, reference.id()));
       checkScore(set);
@@ -228,7 +270,11 @@ record ConstraintCheck(Cluster cluster) {
   private void checkResource(Element constraint, String attribute) {
     String name = constraint.get(attribute);
     if (name == null) {
-      cluster.error(constraint, "the attribute " + attribute + " is missing", "specify a resource");
+      cluster.error(
+          Code.MISSING_SETTING,
+          constraint,
+          "the attribute " + attribute + " is missing",
+          "specify a resource");
     } else {
       checkExists(constraint, name);
     }
@@ -244,15 +290,20 @@ record ConstraintCheck(Cluster cluster) {
     Resource collective = ResourceNames.target(cluster, name);
     if (collective != null) {
       cluster.warn(
+          Code.NO_EFFECT,
           where,
           "resource '%s' is inside '%s': the constraint may have no effect"
               .formatted(name, collective.id),
           "refer to " + collective.id + " instead");
     } else {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           where,
           "resource '" + name + "' does not exist; the constraint is ignored",
-          "specify an existing resource, template or tag, or remove the constraint");
+          "specify an existing resource, template or tag, or remove the constraint",
+          where.name(),
+          name,
+          where.id());
     }
   }
 
@@ -260,9 +311,13 @@ record ConstraintCheck(Cluster cluster) {
     String score = element.get("score");
     String remedy = "use an integer, INFINITY or -INFINITY";
     if (score != null && cluster.options().score(score).isEmpty()) {
-      cluster.error(element, "invalid score '" + score + "'", remedy);
+      cluster.error(Code.INVALID_VALUE, element, "invalid score '" + score + "'", remedy);
     } else if (score != null && score.matches("\\s*[+-]?\\d+[^\\d].*")) {
-      cluster.warn(element, "only the leading digits of score '" + score + "' are used", remedy);
+      cluster.warn(
+          Code.INVALID_VALUE,
+          element,
+          "only the leading digits of score '" + score + "' are used",
+          remedy);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +36,7 @@ record DateSpecCheck(Cluster cluster) {
     Matcher range = RANGE.matcher(spec.get(field.name));
     if (!range.matches() || range.group(1) == null && range.group(3) == null) {
       cluster.error(
+          Code.INVALID_CONDITION,
           spec,
           "invalid %s, expected a number or a range such as 1-5; the condition evaluates to false"
               .formatted(setting),
@@ -48,11 +50,13 @@ record DateSpecCheck(Cluster cluster) {
             : range.group(2) != null ? field.max : low;
     if (high < field.min || low > field.max) {
       cluster.error(
+          Code.INVALID_VALUE,
           spec,
           setting + " never matches: valid values are " + field.min + " to " + field.max,
           "correct the rule");
     } else if (low > high) {
       cluster.error(
+          Code.INVALID_VALUE,
           spec,
           setting + " never matches: the range ends before it begins",
           "combine two conditions with 'or': %s-%s and %s-%s"

@@ -3,6 +3,7 @@ package io.rulemaker.analysis.verify;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,7 @@ record ExecutorCheck(Cluster cluster) {
     connection.descendants("op").forEach(op -> ignored.add("op " + op.get("name")));
     if (!ignored.isEmpty()) {
       cluster.warn(
+          Code.IGNORED_SETTING,
           connection,
           NEVER_RUN.formatted(connection.id())
               + "these settings have no effect: "
@@ -72,9 +74,9 @@ record ExecutorCheck(Cluster cluster) {
     String remedy = "constrain the resources that run on the executor instead";
     if (constraint.is("rsc_ticket")) {
       // The executor would keep running resources after the ticket has moved to another site.
-      cluster.error(constraint, problem, remedy);
+      cluster.error(Code.NO_EFFECT, constraint, problem, remedy);
     } else {
-      cluster.warn(constraint, problem, remedy);
+      cluster.warn(Code.NO_EFFECT, constraint, problem, remedy);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.fence.HostMap;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,7 @@ final class FenceDeviceCheck {
     String agent = device.config.agent().type();
     if (FenceDeviceCoverage.usesReservations(device) && !cluster.unfencingInUse()) {
       cluster.warn(
+          Code.MISSING_SETTING,
           device.config.definition(),
           "agent '%s' requires unfencing, which is not enabled: no node registers its key"
               .formatted(agent),
@@ -61,6 +63,7 @@ final class FenceDeviceCheck {
           String other = nodeByOutlet.putIfAbsent(outlet, node.name);
           if (other != null && !other.equals(node.name) && reported.add(outlet)) {
             cluster.warn(
+                Code.CONFLICTING_SETTINGS,
                 device.config.definition(),
                 "%s is used for both '%s' and '%s', so the wrong machine can be fenced"
                     .formatted(outlet, other, node.name),
@@ -142,6 +145,7 @@ final class FenceDeviceCheck {
             .toList();
     if (paths.size() > 1 && coverage.levels(node).isEmpty()) {
       cluster.warn(
+          Code.UNSAFE,
           cluster.document.section("resources"),
           "devices %s all unfence node '%s', but only one of them fences it"
               .formatted(paths, node.name),

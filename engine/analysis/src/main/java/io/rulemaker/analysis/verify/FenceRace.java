@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +46,8 @@ public final class FenceRace {
     String message =
         "fence race: if '%s' and '%s' lose contact, each fences the other at the same time"
             .formatted(members.get(0).name, members.get(1).name);
-    return Optional.of(new Problem(Problem.Severity.WARNING, null, message, remedy(0)));
+    return Optional.of(
+        new Problem(Problem.Severity.WARNING, Code.UNSAFE, null, message, remedy(0)));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -72,6 +73,7 @@ final class IdCheck {
     if (id != null && cluster.document.resolve(element) == null) {
 
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           ancestorWithId(element),
           "id-ref '%s' does not name a <%s>; the reference is ignored"
               .formatted(id, element.name()),
@@ -86,6 +88,7 @@ final class IdCheck {
       if (id != null && (missing || id.equals(tag.id()))) {
         String problem = id.equals(tag.id()) ? "is the tag itself" : "does not exist";
         cluster.warn(
+            Code.UNKNOWN_REFERENCE,
             tag,
             "the tag refers to '" + id + "', which " + problem,
             "correct the id, or remove it from the tag");
@@ -97,7 +100,11 @@ final class IdCheck {
     String id = element.id();
     if (id == null) {
       if (ID_REQUIRED_ELEMENTS.contains(element.name()) && !element.has("id-ref")) {
-        cluster.error(ancestorWithId(element), "<" + element.name() + "> has no id", "add an id");
+        cluster.error(
+            Code.MISSING_SETTING,
+            ancestorWithId(element),
+            "<" + element.name() + "> has no id",
+            "add an id");
       }
       return;
     }
@@ -107,6 +114,7 @@ final class IdCheck {
     Element other = known.putIfAbsent(id, element);
     if (other != null) {
       cluster.error(
+          Code.DUPLICATE_ID,
           element,
           "id '" + id + "' is already used by a <" + other.name() + ">",
           "change one of the ids");

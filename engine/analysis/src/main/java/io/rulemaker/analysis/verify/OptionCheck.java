@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
 import java.util.Optional;
@@ -237,6 +238,10 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   }
 
   private void warn(Option option, String effect, String remedy) {
-    cluster.warn(option.owner, option.kind + " '" + option.name + "' " + effect, remedy);
+    cluster.warn(
+        Code.IGNORED_SETTING,
+        option.owner,
+        option.kind + " '" + option.name + "' " + effect,
+        remedy);
   }
 }

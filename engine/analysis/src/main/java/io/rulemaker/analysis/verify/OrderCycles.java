@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.HashSet;
 import java.util.List;
@@ -102,6 +103,7 @@ final class OrderCycles {
             .distinct()
             .toList();
     cluster.error(
+        Code.CYCLE,
         constraints.values().stream().findFirst().orElse(null),
         "mandatory orderings " + ids + " form a cycle: none of " + resources + " can start",
         "remove one of them or make it kind=Optional");

@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ResourcePattern;
@@ -45,6 +46,7 @@ final class PlacementCheck {
       for (Node node : cluster.nodes) {
         if (coverage.isUnfenceable(node)) {
           cluster.warn(
+              Code.NO_FENCE_DEVICE,
               cluster.document.section("nodes"),
               "no fence device can fence node '%s': if the node is lost, its resources cannot be"
                       .formatted(node.name)
@@ -90,6 +92,7 @@ final class PlacementCheck {
       Element preference = required.getOrDefault(resource, Map.of()).get(node);
       if (preference != null) {
         cluster.warn(
+            Code.CONFLICTING_CONSTRAINTS,
             bans.get(node),
             "the constraint bans '%s' from '%s', which overrides the preference in '%s'"
                 .formatted(resource.id, node, preference.id()),
@@ -103,11 +106,13 @@ final class PlacementCheck {
     if (cluster.nodes.size() > 0
         && cluster.nodes.stream().allMatch(node -> bans.containsKey(node.name))) {
       cluster.warn(
+          Code.CANNOT_RUN,
           resource.config.definition(),
           "constraints ban '" + resource.id + "' from every node, so it cannot run",
           "remove one of them");
     } else if (!cluster.options().symmetric && !isAllowed(resource)) {
       cluster.warn(
+          Code.CANNOT_RUN,
           resource.config.definition(),
           "symmetric-cluster is false, and no location constraint allows '%s' on any node"
               .formatted(resource.id),
@@ -129,6 +134,7 @@ final class PlacementCheck {
     for (Resource part : parts) {
       if (part.config.managed()) {
         cluster.warn(
+            Code.CANNOT_RUN,
             part.config.definition(),
             "the resource is managed but will not be started, because its parent '%s' is unmanaged"
                 .formatted(resource.id),

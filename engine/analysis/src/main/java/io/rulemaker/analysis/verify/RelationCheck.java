@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
@@ -66,6 +67,7 @@ final class RelationCheck {
         && constraint.get("node-attribute", "#uname").equals("#uname")
         && colocation.score() >= Score.INFINITY) {
       cluster.warn(
+          Code.QUESTIONABLE_CONSTRAINT,
           constraint,
           "the colocation limits clone '%s' to %s, on the node of '%s'"
               .formatted(
@@ -104,6 +106,7 @@ final class RelationCheck {
         && first.settings.max() > 1
         && then.settings.max() > 1) {
       cluster.warn(
+          Code.QUESTIONABLE_CONSTRAINT,
           then.config.definition(),
           ("clone '%1$s' is ordered after clone '%2$s' without interleave: it restarts on all"
                   + " nodes whenever '%2$s' restarts on one")
@@ -125,6 +128,7 @@ final class RelationCheck {
         && order.leftRole().equals("start")
         && representative(order.left()) != representative(order.right())) {
       cluster.warn(
+          Code.QUESTIONABLE_CONSTRAINT,
           order.constraint(),
           "'%s' starts after '%s' but is not colocated with it, so they can run on different nodes"
               .formatted(order.right().id, order.left().id),
@@ -156,6 +160,7 @@ final class RelationCheck {
             && up.right() == down.left()
             && !Booleans.isFalse(down.constraint().get("symmetrical"))) {
           cluster.warn(
+              Code.CONFLICTING_CONSTRAINTS,
               down.constraint(),
               ("the constraint cancels the later constraint '%s': '%s' can restart while '%s' is"
                       + " running")
@@ -174,6 +179,7 @@ final class RelationCheck {
         && usesOnly(dependent, Set.of("drbd"))
         && usesOnly(first(primary), STORAGE)) {
       cluster.warn(
+          Code.QUESTIONABLE_CONSTRAINT,
           colocation.constraint(),
           "the colocation is reversed: '%s' is placed before '%s' is promoted"
               .formatted(primary.id, dependent.id),
@@ -199,12 +205,14 @@ final class RelationCheck {
     }
     if (orderedBefore) {
       cluster.error(
+          Code.CONFLICTING_CONSTRAINTS,
           colocation.constraint(),
           "'%s' is colocated with the promoted '%s', but is ordered before it"
               .formatted(dependent.id, primary.id),
           "reverse the ordering: " + primary.id + ":promote first, then " + dependent.id);
     } else if (!orderedAfter && usesOnly(first(dependent), STORAGE)) {
       cluster.warn(
+          Code.QUESTIONABLE_CONSTRAINT,
           colocation.constraint(),
           "'" + dependent.id + "' can start before '" + primary.id + "' is promoted",
           "add an ordering: " + primary.id + ":promote first, then " + dependent.id + ":start");

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,18 +99,29 @@ final class ResourceCheck {
       String name = operation.name();
       if (!known.add(name + " every " + operation.intervalMs() + " ms")) {
         cluster.error(
+            Code.DUPLICATE_OPERATION,
             xml,
             "duplicate operation '%s' of %s with interval %s ms; only the first is used"
                 .formatted(name, id(primitive), operation.intervalMs()),
-            "use a different interval for each, even if their roles differ");
+            "use a different interval for each, even if their roles differ",
+            name,
+            operation.intervalMs());
       }
       if (operation.intervalMs() > 0 && name.matches(NEVER_RECURRING)) {
         cluster.error(
-            xml, "operation '" + name + "' cannot recur, so it is ignored", "set interval=0");
+            Code.CANNOT_RECUR,
+            xml,
+            "operation '" + name + "' cannot recur, so it is ignored",
+            "set interval=0",
+            name,
+            xml.id());
       }
       // Agents may define custom operations, so report only likely misspellings.
       SpellingSuggester.suggest(name, OPERATIONS)
-          .ifPresent(remedy -> cluster.warn(xml, "unknown operation name '" + name + "'", remedy));
+          .ifPresent(
+              remedy ->
+                  cluster.warn(
+                      Code.UNKNOWN_SETTING, xml, "unknown operation name '" + name + "'", remedy));
       // Called for its side effect of reporting invalid timeouts, delays and on-fail values.
       OperationSettings.meta(cluster, primitive, operation, name, operation.intervalMs());
     }
@@ -127,6 +139,7 @@ final class ResourceCheck {
     for (String name : REQUIRED.getOrDefault(String.valueOf(type), List.of())) {
       if (ConfiguredParameter.of(cluster, primitive, name).isEmpty()) {
         cluster.warn(
+            Code.MISSING_SETTING,
             primitive.config.definition(),
             "required parameter '" + name + "' of '" + type + "' is missing",
             "set it with 'rulemaker resource param " + id(primitive) + " " + name + "=…'");
@@ -137,12 +150,14 @@ final class ResourceCheck {
     String other = ip.isEmpty() ? null : addresses.putIfAbsent(ip, id(primitive));
     if (other != null && !other.equals(id(primitive))) {
       cluster.warn(
+          Code.CONFLICTING_SETTINGS,
           primitive.config.definition(),
           "address '" + ip + "' is also used by '" + other + "'",
           "choose another address, or remove one of the resources");
     }
     if (address && ConfiguredParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
       cluster.warn(
+          Code.MISSING_SETTING,
           primitive.config.definition(),
           "'" + type + "' has no cidr_netmask, so the agent guesses it on each node",
           "set cidr_netmask, such as 24");
@@ -166,6 +181,7 @@ final class ResourceCheck {
           && SINGLE_HOST_FILE_SYSTEMS.contains(type)
           && !Booleans.isTrue(ConfiguredParameter.of(cluster, primitive, "force_clones"))) {
         cluster.warn(
+            Code.UNSAFE,
             clone.config.definition(),
             "the clone mounts '%s' on several nodes at once, which corrupts the data on a"
                     .formatted(type)

@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Role;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,7 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
     List<Role> roles = monitors().map(each -> Role.parse(each.role()).orElse(actual)).toList();
     if (roles.contains(impossible) && !roles.contains(actual)) {
       cluster.warn(
+          Code.UNMONITORED,
           primitive.config.definition(),
           "the monitor for role %s never runs, because the resource is %s: failures will not be detected"
               .formatted(impossible.text(), promotable ? "promotable" : "not promotable"),
@@ -91,6 +93,7 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
     String settings = "promotable=true" + (needsNotify ? " notify=true" : "");
     if (!promotable) {
       cluster.warn(
+          Code.NOT_PROMOTABLE,
           primitive.config.definition(),
           "agent '" + type + "' works only in a promotable clone",
           clone == null
@@ -99,6 +102,7 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
               : "set " + settings + " for " + clone.id);
     } else if (needsNotify && !clone.notifies()) {
       cluster.warn(
+          Code.MISSING_SETTING,
           clone.config.definition(),
           "agent '" + type + "' requires notifications to coordinate its instances",
           "set notify=true for " + clone.id);
@@ -136,6 +140,7 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
 
   private void warnUnmonitored(String failures, boolean promoted, int seconds) {
     cluster.warn(
+        Code.UNMONITORED,
         primitive.config.definition(),
         failures + " will not be detected",
         "add one with 'rulemaker configure monitor " + monitorArguments(promoted, seconds) + "'");

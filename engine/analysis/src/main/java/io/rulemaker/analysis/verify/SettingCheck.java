@@ -8,8 +8,7 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Problem;
-import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,15 +91,20 @@ record SettingCheck(Cluster cluster) {
         String value = pair.get("value");
         String subject = "option '" + name + "'";
         if (value == null) {
-          cluster.warn(owner, subject + " has no value and no effect", "set a value, or remove it");
+          cluster.warn(
+              Code.MISSING_SETTING,
+              owner,
+              subject + " has no value and no effect",
+              "set a value, or remove it");
         } else if (!value.equalsIgnoreCase("#default")
             && !reportIfIgnored(owner, List.of(place), subject, name, value)) {
-          String label = place.equals("property") ? "option " + name : name;
+
           checkValue(
-              owner, label, value, KnownSettings.typeOf(place, name), "; the default applies");
+              owner, name, value, KnownSettings.typeOf(place, name), "; the default applies");
           String current = place.equals("meta") ? FORMER_NAMES.getOrDefault(name, name) : name;
           if (!value.equals(values.computeIfAbsent(current, first -> value))) {
             cluster.warn(
+                Code.CONFLICTING_SETTINGS,
                 owner,
                 "option '" + current + "' has several values, but only one applies",
                 "remove the others");
@@ -128,7 +132,9 @@ record SettingCheck(Cluster cluster) {
       Ignored ignored = KnownSettings.ignored(where, name);
       if (ignored != null) {
         if (!isHarmless(value, ignored.harmless())) {
-          report(ignored.severity(), owner, subject + " has no effect", ignored.remedy());
+          String message = subject + " has no effect";
+          cluster.report(
+              ignored.severity(), Code.IGNORED_SETTING, owner, message, ignored.remedy(), name);
         }
         return true;
       }
@@ -143,7 +149,7 @@ record SettingCheck(Cluster cluster) {
         : !harmless.isEmpty() && harmless.equalsIgnoreCase(value);
   }
 
-  private void checkValue(Element owner, String label, String value, String type, String effect) {
+  private void checkValue(Element owner, String name, String value, String type, String effect) {
     String expected =
         switch (type) {
           case "" -> null;
@@ -161,16 +167,15 @@ record SettingCheck(Cluster cluster) {
                   : "one of " + type.replace(",", ", ");
         };
     if (expected != null) {
-      String message = label + " '" + value + "' is invalid" + effect;
-      report(Severity.ERROR, owner, message, "use " + expected);
+      boolean property = owner.is("crm_config");
+      String message = (property ? "option " : "") + name + " '" + value + "' is invalid" + effect;
+      Code code = property ? Code.INVALID_PROPERTY : Code.INVALID_VALUE;
+      cluster.error(code, owner, message, "use " + expected, name, value, owner.id());
     }
   }
 
   private void reportUnknown(Element owner, String subject, Optional<String> correction) {
-    report(Severity.ERROR, owner, subject + " is not supported", correction.orElse("remove it"));
-  }
-
-  private void report(Severity severity, Element owner, String message, String remedy) {
-    cluster.problems.add(new Problem(severity, owner.toString(), message, remedy));
+    cluster.error(
+        Code.UNKNOWN_SETTING, owner, subject + " is not supported", correction.orElse("remove it"));
   }
 }

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ record UtilizationCheck(Cluster cluster) {
           scarce.add(need.getKey());
           if (used) {
             cluster.warn(
+                Code.CANNOT_RUN,
                 primitive.config.definition(),
                 "the resource cannot run: it requires %s=%s, but no node has more than %s"
                     .formatted(need.getKey(), need.getValue(), capacity),
@@ -41,6 +43,7 @@ record UtilizationCheck(Cluster cluster) {
     boolean offered = cluster.nodes.stream().anyMatch(node -> !node.utilization.isEmpty());
     if (consumed && offered && !used) {
       cluster.warn(
+          Code.NO_EFFECT,
           cluster.document.section("crm_config"),
           "utilization has no effect: placement-strategy is 'default'",
           scarce.isEmpty()
@@ -60,6 +63,7 @@ record UtilizationCheck(Cluster cluster) {
       for (Element pair : block.children("nvpair")) {
         if (pair.get("value", "").matches("\\s*[+-]?\\d+\\s*[^\\s\\d].*")) {
           cluster.warn(
+              Code.INVALID_UTILIZATION,
               owner,
               "only the leading digits of utilization %s '%s' are used"
                   .formatted(pair.get("name"), pair.get("value")),

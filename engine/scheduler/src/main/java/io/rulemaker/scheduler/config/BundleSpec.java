@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -80,13 +81,14 @@ final class BundleSpec {
     }
     if (container == null) {
       return problem(
+          Code.MISSING_SETTING,
           "the bundle is ignored because it has no container runtime",
           "add a docker or podman element");
     }
     technology = container.name();
     image = container.get("image");
     if (image == null) {
-      problem("the container image is missing", "set the image attribute");
+      problem(Code.MISSING_SETTING, "the container image is missing", "set the image attribute");
     }
     network = container.get("network");
     options = container.get("options");
@@ -98,6 +100,7 @@ final class BundleSpec {
     if (replicas > MAX_REPLICAS) {
       int useful = (int) Math.min(MAX_REPLICAS, (long) cluster.nodes.size() * replicasPerHost);
       problem(
+          Code.LIMIT_EXCEEDED,
           "replicas '" + replicas + "' exceeds the limit; using '" + Math.max(1, useful) + "'",
           "use at most " + MAX_REPLICAS);
       replicas = Math.max(1, useful);
@@ -108,7 +111,10 @@ final class BundleSpec {
   private int readPositiveInt(Element container, String name, int absent) {
     String text = container.get(name);
     if (text != null && Integers.parse(text).orElse(0) < 1) {
-      problem("invalid " + name + " '" + text + "'; using 1", "use a positive integer");
+      problem(
+          Code.INVALID_VALUE,
+          "invalid " + name + " '" + text + "'; using 1",
+          "use a positive integer");
     }
     return Math.max(1, Integers.count(text, absent));
   }
@@ -121,6 +127,7 @@ final class BundleSpec {
       firstAddress = xml.get("ip-range-start");
       if (firstAddress != null && !ADDRESS.matcher(firstAddress).matches()) {
         problem(
+            Code.INVALID_VALUE,
             "invalid ip-range-start '" + firstAddress + "'; no container will start",
             "specify the first address of a free IP range");
       }
@@ -137,13 +144,18 @@ final class BundleSpec {
     }
     if (firstAddress == null && controlPort == null) {
       return problem(
+          Code.MISSING_SETTING,
           "the bundle is ignored because it has the primitive '"
               + primitive.id()
               + "' but neither ip-range-start nor control-port",
-          "set one of them in the bundle's network element");
+          "set one of them in the bundle's network element",
+          "control-port",
+          primitive.id(),
+          definition.id());
     }
     if (firstAddress == null && replicasPerHost > 1) {
       problem(
+          Code.CONFLICTING_SETTINGS,
           "replicas-per-host '" + replicasPerHost + "' requires ip-range-start; using 1",
           "set ip-range-start in the bundle's network element");
       replicasPerHost = 1;
@@ -186,6 +198,7 @@ final class BundleSpec {
     String target = mapping.get("target-dir");
     if (source == null || target == null) {
       cluster.error(
+          Code.MISSING_SETTING,
           mapping,
           "the storage-mapping is ignored because it has no source or target",
           "set target-dir and either source-dir or source-dir-root");
@@ -194,8 +207,8 @@ final class BundleSpec {
     mounts.add(new Mount(source, target, mapping.get("options"), perReplica));
   }
 
-  private boolean problem(String message, String remedy) {
-    cluster.error(definition, message, remedy);
+  private boolean problem(Code code, String message, String remedy, Object... arguments) {
+    cluster.error(code, definition, message, remedy, arguments);
     return false;
   }
 }

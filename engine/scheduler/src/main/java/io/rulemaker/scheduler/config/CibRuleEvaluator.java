@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.config;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -126,7 +127,11 @@ public final class CibRuleEvaluator {
   }
 
   static boolean malformed(Cluster cluster, Element condition, String why) {
-    cluster.error(condition, why + "; the condition evaluates to false", "correct the rule");
+    cluster.error(
+        Code.INVALID_CONDITION,
+        condition,
+        why + "; the condition evaluates to false",
+        "correct the rule");
     return false;
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ final class CloneReader {
       }
     }
     return problem(
+        Code.MISSING_SETTING,
         "the clone is ignored because it contains no primitive or group",
         "add a primitive or group");
   }
@@ -120,6 +122,7 @@ final class CloneReader {
     nodeMax = count("clone-node-max", 1);
     if (!isUnique() && nodeMax > 1) {
       problem(
+          Code.CONFLICTING_SETTINGS,
           "clone-node-max '" + nodeMax + "' is not supported for an anonymous clone; using 1",
           "set globally-unique=true");
       nodeMax = 1;
@@ -133,7 +136,11 @@ final class CloneReader {
   private int count(String name, int absent) {
     String text = config.meta(name);
     if (text != null && Integers.parse(text).orElse(-1) < 0) {
-      problem("invalid " + name + " '" + text + "'; using 0", "use a non-negative integer");
+      problem(
+          Code.INVALID_VALUE,
+          "invalid " + name + " '" + text + "'; using 0",
+          "use a non-negative integer",
+          name);
     }
     return Integers.count(text, absent);
   }
@@ -149,13 +156,18 @@ final class CloneReader {
       String agentClass = primitive.get("class", "");
       if (isUnique() && !mayBeUnique(agentClass)) {
         problem(
+            Code.CONFLICTING_SETTINGS,
             "agents of class '%s' do not support unique clones; treating the clone as anonymous"
                 .formatted(agentClass),
-            "set globally-unique=false");
+            "set globally-unique=false",
+            "globally-unique",
+            agentClass,
+            config.definition().id());
         forceAnonymous();
       }
       if (config.promotable() && !agentClass.equalsIgnoreCase("ocf")) {
         problem(
+            Code.CONFLICTING_SETTINGS,
             "'%s' is ignored because agents of class '%s' cannot be promoted"
                 .formatted(primitive.id(), agentClass),
             "only ocf agents can be promoted");
@@ -185,14 +197,15 @@ final class CloneReader {
     int bound = max <= Math.min(MAX_INSTANCES, room) ? max : Math.min(useful, room);
     if (bound < max) {
       problem(
+          Code.LIMIT_EXCEEDED,
           "clone-max '" + max + "' exceeds the limit; creating '" + bound + "' instances",
           "use at most " + MAX_INSTANCES);
       max = bound;
     }
   }
 
-  private boolean problem(String message, String remedy) {
-    cluster.error(config.definition(), message, remedy);
+  private boolean problem(Code code, String message, String remedy, Object... arguments) {
+    cluster.error(code, config.definition(), message, remedy, arguments);
     return false;
   }
 

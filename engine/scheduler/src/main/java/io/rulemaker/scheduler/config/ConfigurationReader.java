@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class ConfigurationReader {
         }
         default ->
             cluster.error(
+                Code.UNKNOWN_SETTING,
                 definition,
                 "<" + definition.name() + "> is ignored because it is not a resource type",
                 "use primitive, group, clone, bundle or template");

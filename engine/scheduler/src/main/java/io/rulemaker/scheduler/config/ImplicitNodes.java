@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,6 +72,7 @@ final class ImplicitNodes {
     }
     if (!taken.add(name)) {
       cluster.error(
+          Code.INVALID_REMOTE_NODE,
           primitive,
           "the guest node is not created because remote-node '%s' is already a resource id"
               .formatted(name),

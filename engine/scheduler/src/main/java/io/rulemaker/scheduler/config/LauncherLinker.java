@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.config;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 
 /** Links resources to their launchers, and connections to their nodes (CF-33, BR-28). */
@@ -26,6 +27,7 @@ public final class LauncherLinker {
     Resource launcher = cluster.resource(name);
     if (launcher == null) {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           primitive.config.definition(),
           "container '" + name + "' is ignored because no such resource exists",
           "specify the resource that launches this one");
@@ -45,6 +47,7 @@ public final class LauncherLinker {
     }
     if (node == null || !node.dependsOnConnection()) {
       cluster.error(
+          Code.INVALID_REMOTE_NODE,
           connection.config.definition(),
           "connection '" + connection.id + "' does not define a remote node",
           node == null || node.isExecutor()

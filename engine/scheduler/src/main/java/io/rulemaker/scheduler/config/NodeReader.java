@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ public final class NodeReader {
       boolean remote = type.equals("remote");
       if (!remote && !type.equalsIgnoreCase("member")) {
         cluster.error(
+            Code.INVALID_VALUE,
             xml,
             "unknown node type '" + type + "'; this and all later nodes are ignored",
             "use member or remote");
@@ -33,15 +35,19 @@ public final class NodeReader {
   private static void create(Cluster cluster, Element xml, boolean remote) {
     String id = xml.id();
     if (id == null || id.isEmpty()) {
-      cluster.error(xml, "the node is ignored because it has no id", "add an id");
+      cluster.error(
+          Code.MISSING_SETTING, xml, "the node is ignored because it has no id", "add an id");
       return;
     }
     String name = xml.get("uname", id);
     if (cluster.nodes.named(name) != null || cluster.nodes.withId(id) != null) {
       cluster.error(
+          Code.DUPLICATE_ID,
           xml,
           "duplicate node name '" + name + "' or id '" + id + "'; the later node is ignored",
-          "remove one of the nodes");
+          "remove one of the nodes",
+          "node",
+          name);
       return;
     }
     Node node = cluster.nodes.create(id, name, remote);
@@ -92,6 +98,7 @@ public final class NodeReader {
         (name, text) -> {
           if (Integers.parse(text).isEmpty()) {
             cluster.error(
+                Code.INVALID_UTILIZATION,
                 owner,
                 "utilization " + name + " '" + text + "' is not an integer; using 0",
                 "use an integer");

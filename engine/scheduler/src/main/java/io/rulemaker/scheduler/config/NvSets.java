@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -87,6 +88,7 @@ public final class NvSets {
     Element target = cluster.document.resolve(element);
     if (target == null) {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           element.id() == null ? element.parent() : element,
           "id-ref '%s' is ignored because it does not match exactly one <%s>"
               .formatted(element.get("id-ref"), element.name()),

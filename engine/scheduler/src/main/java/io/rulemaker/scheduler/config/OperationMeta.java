@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
@@ -182,6 +183,10 @@ final class OperationMeta {
   private void invalid(String name, String remedy) {
     Element where = definition == null ? resource.config.definition() : definition.xml();
     cluster.error(
-        where, operationName + ": " + name + " '" + table.get(name) + "' is invalid", remedy);
+        Code.INVALID_VALUE,
+        where,
+        operationName + ": " + name + " '" + table.get(name) + "' is invalid",
+        remedy,
+        name);
   }
 }

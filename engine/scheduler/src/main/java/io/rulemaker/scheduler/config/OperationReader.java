@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 
 /** Reads the configured operations of a primitive (CF-53). */
 final class OperationReader {
@@ -16,6 +17,7 @@ final class OperationReader {
     if (operations == null) {
       if (primitive.config.definition().child("operations") != null) {
         cluster.error(
+            Code.UNKNOWN_REFERENCE,
             primitive.config.definition(),
             "the id-ref of <operations> cannot be resolved, so the resource has no operations",
             "set id-ref to the id of an <operations> element");
@@ -33,13 +35,21 @@ final class OperationReader {
   private static void add(Cluster cluster, Primitive primitive, Element op) {
     String name = op.get("name");
     if (name == null) {
-      cluster.error(op, "the operation is ignored because it has no name", "add a name");
+      cluster.error(
+          Code.MISSING_SETTING,
+          op,
+          "the operation is ignored because it has no name",
+          "add a name");
       return;
     }
     String interval = op.get("interval");
     if (interval != null && Durations.interval(interval).isEmpty()) {
       cluster.error(
-          op, "invalid interval '" + interval + "'; using 0", "use a duration such as 10s");
+          Code.INVALID_VALUE,
+          op,
+          "invalid interval '" + interval + "'; using 0",
+          "use a duration such as 10s",
+          "interval");
     }
     primitive.operations.add(
         new OperationDefinition(

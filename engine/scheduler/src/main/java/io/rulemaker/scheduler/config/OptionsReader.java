@@ -8,6 +8,7 @@ import io.rulemaker.rules.observe.QuorumSetting;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,9 +65,12 @@ public final class OptionsReader {
     applyQuorumPolicy(cluster, policy, thirdNode);
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
+          Code.REQUIRES_FENCING,
           section,
           "no-quorum-policy '" + policy + "' requires fencing; using stop",
-          "enable fencing or choose another policy");
+          "enable fencing or choose another policy",
+          "no-quorum-policy",
+          policy);
     }
   }
 
@@ -98,7 +102,9 @@ public final class OptionsReader {
     return false;
   }
 
-  private void problem(String message, String remedy) {
-    cluster.error(section, message, remedy);
+  private void problem(String name, String remedy) {
+    String message =
+        "option " + name + " '" + texts.get(name) + "' is invalid; the default applies";
+    cluster.error(Code.INVALID_PROPERTY, section, message, remedy, name, texts.get(name));
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 
@@ -60,12 +61,17 @@ public final class ResourceReader {
    */
   static Resource read(Cluster cluster, Element written, Resource parent, String number) {
     if (written.id() == null || written.id().isEmpty()) {
-      cluster.error(written, "the resource is ignored because it has no id", "add an id");
+      cluster.error(
+          Code.MISSING_SETTING,
+          written,
+          "the resource is ignored because it has no id",
+          "add an id");
       return null;
     }
     String id = number.isEmpty() ? written.id() : written.id() + ":" + number;
     if (cluster.resource(id) != null) {
       cluster.error(
+          Code.DUPLICATE_ID,
           written,
           "duplicate resource id '" + id + "'; the later resource is ignored",
           "choose another id");
@@ -116,6 +122,7 @@ public final class ResourceReader {
     AgentName agent = AgentName.of(definition);
     if (agent.agentClass() == null || agent.type() == null) {
       cluster.error(
+          Code.MISSING_SETTING,
           definition,
           (agent.agentClass() == null ? "class" : "type") + " is missing; the resource is ignored",
           "specify the agent, such as class=ocf provider=heartbeat type=IPaddr2");
@@ -123,6 +130,7 @@ public final class ResourceReader {
     }
     if (agent.agentClass().equals("ocf") && agent.provider() == null) {
       cluster.error(
+          Code.MISSING_SETTING,
           definition,
           "ocf agent '" + agent.type() + "' has no provider",
           "set the agent's provider, such as provider=heartbeat");
@@ -159,6 +167,7 @@ public final class ResourceReader {
     }
     if (group.members.isEmpty()) {
       cluster.error(
+          Code.MISSING_SETTING,
           definition,
           "the group is ignored because it has no members",
           "add primitives, or remove the group");

@@ -17,6 +17,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.MultipleActive;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.model.Role;
@@ -128,7 +129,12 @@ final class ResourceSettings {
     String managed = meta.get("is-managed");
     boolean given = managed != null && !managed.equalsIgnoreCase("default");
     if (given && Booleans.parse(managed).isEmpty()) {
-      invalid("is-managed", managed, "the resource is unmanaged", "use true or false");
+      invalid(
+          Code.INVALID_VALUE,
+          "is-managed",
+          managed,
+          "the resource is unmanaged",
+          "use true or false");
     }
     return policies.answer(
         Phase.OBSERVE,
@@ -157,6 +163,7 @@ final class ResourceSettings {
         && !cluster.options().fencingEnabled
         && !inherited("requires")) {
       cluster.warn(
+          Code.NO_EFFECT,
           definition,
           "requires '" + text + "' has no effect while fencing is disabled",
           "enable fencing");
@@ -198,7 +205,12 @@ final class ResourceSettings {
     if (role == Role.UNKNOWN) {
       invalid("target-role", "use Started, Stopped, Promoted or Unpromoted");
     } else if (role != Role.STARTED && !promotable && !definition.is("bundle")) {
-      invalid("target-role", "this role is only valid for promotable clones");
+      invalid(
+          Code.NOT_PROMOTABLE,
+          "target-role",
+          meta.get("target-role"),
+          DEFAULT_APPLIES,
+          "this role is only valid for promotable clones");
     }
     return null;
   }
@@ -209,7 +221,7 @@ final class ResourceSettings {
       return otherwise;
     }
     if (Booleans.parse(text).isEmpty()) {
-      invalid(name, text, "using false", "use true or false"); // CF-4
+      invalid(Code.INVALID_VALUE, name, text, "using false", "use true or false"); // CF-4
     }
     return Booleans.isTrue(text);
   }
@@ -228,19 +240,26 @@ final class ResourceSettings {
 
   private long duration(String name, String text) {
     if (text != null && Durations.interval(text).isEmpty()) {
-      invalid(name, text, DEFAULT_APPLIES, "use a duration such as 60s");
+      invalid(Code.INVALID_VALUE, name, text, DEFAULT_APPLIES, "use a duration such as 60s");
     }
     return Durations.intervalMs(text);
   }
 
   private void invalid(String name, String remedy) {
-    invalid(name, meta.get(name), DEFAULT_APPLIES, remedy);
+    invalid(Code.INVALID_VALUE, name, meta.get(name), DEFAULT_APPLIES, remedy);
   }
 
   /** Reports an invalid value, unless the resource only inherits the value from its parent. */
-  private void invalid(String name, String value, String effect, String remedy) {
+  private void invalid(Code code, String name, String value, String effect, String remedy) {
     if (!inherited(name)) {
-      cluster.error(definition, name + " '" + value + "' is invalid; " + effect, remedy);
+      cluster.error(
+          code,
+          definition,
+          name + " '" + value + "' is invalid; " + effect,
+          remedy,
+          name,
+          value,
+          definition.id());
     }
   }
 

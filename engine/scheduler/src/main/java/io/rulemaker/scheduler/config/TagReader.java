@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,14 +17,18 @@ final class TagReader {
     }
     for (Element tag : section.children("tag")) {
       if (tag.id() == null) {
-        cluster.error(tag, "the tag is ignored because it has no id", "add an id");
+        cluster.error(
+            Code.MISSING_SETTING, tag, "the tag is ignored because it has no id", "add an id");
         continue;
       }
       List<String> ids = cluster.tags.computeIfAbsent(tag.id(), id -> new ArrayList<>());
       for (Element reference : tag.children("obj_ref")) {
         if (reference.id() == null) {
           cluster.error(
-              tag, "the obj_ref is ignored because it has no id", "specify a resource id");
+              Code.MISSING_SETTING,
+              tag,
+              "the obj_ref is ignored because it has no id",
+              "specify a resource id");
         } else if (!ids.contains(reference.id())) {
           ids.add(reference.id());
         }

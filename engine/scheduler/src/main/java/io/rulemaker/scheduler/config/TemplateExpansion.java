@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,9 +28,13 @@ final class TemplateExpansion {
     Element template = name.equals(resource.id()) ? null : cluster.document.template(name);
     if (template == null) {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           resource,
           "template '" + name + "' does not exist; the resource is ignored",
-          "specify a <template> from the resources section");
+          "specify a <template> from the resources section",
+          "template",
+          name,
+          resource.id());
       return null;
     }
     cluster.templates.computeIfAbsent(name, id -> new ArrayList<>()).add(resource.id());

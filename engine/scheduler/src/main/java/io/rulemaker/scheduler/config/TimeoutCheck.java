@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class TimeoutCheck {
     check.checkConditionalProperties();
     check.noQuorumPolicy();
     if (IgnoredQuorum.isUnsafe(cib, List.of())) {
-      check.report(Severity.ERROR, IgnoredQuorum.PROBLEM, IgnoredQuorum.REMEDY);
+      check.report(Severity.ERROR, Code.UNSAFE, IgnoredQuorum.PROBLEM, IgnoredQuorum.REMEDY);
     }
     return check.problems;
   }
@@ -70,6 +71,7 @@ public final class TimeoutCheck {
     if (value != null && (!LossDetection.isValid(ms) || ms < minMs)) {
       report(
           Severity.ERROR,
+          Code.INVALID_VALUE,
           "invalid " + LossDetection.PROPERTY + " '" + value + "'",
           "specify a duration from " + new LossDetection(minMs) + " to 10min");
     }
@@ -80,9 +82,11 @@ public final class TimeoutCheck {
     if (value != null && !watchdog.isEnabled() && Durations.interval(value).isEmpty()) {
       report(
           Severity.ERROR,
+          Code.INVALID_VALUE,
           "invalid " + WatchdogOptions.PROPERTY + " '" + value + "'",
           "specify a minimum wait such as 10s, -1 to derive the wait, or 0 to disable watchdog"
-              + " fencing");
+              + " fencing",
+          WatchdogOptions.PROPERTY);
     }
   }
 
@@ -92,6 +96,7 @@ public final class TimeoutCheck {
     if (value != null && ms != 0 && !WatchdogOptions.isValidDeviceTimeout(ms)) {
       report(
           Severity.ERROR,
+          Code.INVALID_VALUE,
           "invalid " + WatchdogOptions.DEVICE_PROPERTY + " '" + value + "'",
           "specify " + WatchdogOptions.DEVICE_RANGE + ", or 0 to disarm the watchdogs");
     }
@@ -107,6 +112,7 @@ public final class TimeoutCheck {
         if (UNCONDITIONAL.contains(OptionAliases.nameOf(name))) {
           report(
               Severity.ERROR,
+              Code.UNSAFE,
               name + " depends on a rule in '" + set.id() + "', so members could disagree on it",
               "move it to a property set without a rule");
         }
@@ -122,6 +128,7 @@ public final class TimeoutCheck {
     if (watchdog.noQuorumPolicyIs("ignore")) {
       report(
           Severity.ERROR,
+          Code.UNSAFE,
           policy
               + " cannot be combined with watchdog fencing: a partition without quorum would assume"
               + " that the other nodes were reset, and start their resources a second time",
@@ -131,6 +138,7 @@ public final class TimeoutCheck {
     } else if (watchdog.noQuorumPolicyIs("freeze") || watchdog.noQuorumPolicyIs("demote")) {
       report(
           Severity.WARNING,
+          Code.NO_EFFECT,
           policy
               + " does not keep resources running with watchdog fencing: a node that runs"
               + " resources without quorum is reset",
@@ -138,7 +146,8 @@ public final class TimeoutCheck {
     }
   }
 
-  private void report(Severity severity, String text, String remedy) {
-    problems.add(new Problem(severity, section.toString(), text, remedy));
+  private void report(
+      Severity severity, Code code, String text, String remedy, Object... arguments) {
+    problems.add(new Problem(severity, code, section.toString(), text, remedy, arguments));
   }
 }

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.Orderings;
@@ -68,6 +69,7 @@ public final class OrderConstraints {
       Resource resource = cluster.named(member);
       if (resource == null) {
         cluster.error(
+            Code.UNKNOWN_REFERENCE,
             constraint,
             "the ordering is ignored because '" + member + "' is not a resource, tag or template",
             "configure the resource, or remove the constraint");
@@ -135,6 +137,7 @@ public final class OrderConstraints {
     Element element = cluster.document.resolve(written);
     if (element == null) {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           constraint,
           "set '" + written.get("id-ref") + "' does not exist",
           "specify an existing set");

@@ -8,6 +8,7 @@ import io.rulemaker.rules.Conflict;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -158,7 +160,11 @@ public final class Cluster {
   /** Records a conflict between two rules, unless one is already recorded for the same rules. */
   public void report(Conflict conflict) {
     if (conflicts.putIfAbsent(List.of(conflict.safer(), conflict.other()), conflict) == null) {
-      warn(null, conflict.toString(), "make the conditions of the rules mutually exclusive");
+      warn(
+          Code.IGNORED_CONCLUSION,
+          null,
+          conflict.toString(),
+          "make the conditions of the rules mutually exclusive");
     }
   }
 
@@ -291,6 +297,7 @@ public final class Cluster {
     OptionalInt score = options.score(text);
     if (text != null && score.isEmpty()) {
       error(
+          Code.INVALID_VALUE,
           where,
           "invalid score '" + text + "'; using 0",
           "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
@@ -366,27 +373,35 @@ public final class Cluster {
    *
    * @param where the affected element; null for the whole CIB
    */
-  public void error(Element where, String message, String remedy) {
-    problem(Severity.ERROR, where, message, remedy);
+  public void error(Code code, Element where, String message, String remedy, Object... arguments) {
+    report(Severity.ERROR, code, where, message, remedy, arguments);
   }
 
   /** Records a warning about a configured value that is probably not what the user intended. */
-  public void warn(Element where, String message, String remedy) {
-    problem(Severity.WARNING, where, message, remedy);
+  public void warn(Code code, Element where, String message, String remedy) {
+    report(Severity.WARNING, code, where, message, remedy);
   }
 
   /** Records that a rule's conclusion names a resource or node that does not exist. */
   public void reportUnknownName(String rule, String kind, String name) {
     error(
+        Code.IGNORED_CONCLUSION,
         null,
         "%s refers to %s '%s', which does not exist; the conclusion is ignored"
             .formatted(rule, kind, name),
         "correct the policy so that it refers to an existing " + kind);
   }
 
-  private void problem(Severity severity, Element where, String message, String remedy) {
+  /** Records a {@link Problem}, unless it is already recorded. */
+  public void report(
+      Severity severity,
+      Code code,
+      Element where,
+      String message,
+      String remedy,
+      Object... arguments) {
     Problem problem =
-        new Problem(severity, where == null ? null : where.toString(), message, remedy);
+        new Problem(severity, code, Objects.toString(where, null), message, remedy, arguments);
     if (knownProblems.add(problem)) {
       problems.add(problem);
     }

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
  * Typed access to raw cluster option values. An invalid value is reported and treated as absent.
  *
  * @param texts the raw values, by option name
- * @param problems receives a description of each problem and its remedy
+ * @param problems receives the name of each invalid option and the remedy
  */
 record OptionValues(Map<String, String> texts, BiConsumer<String, String> problems) {
   boolean flag(String name, boolean otherwise) {
@@ -94,10 +94,8 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
   }
 
   private void reportIfSet(String name, String remedy) {
-    String value = texts.get(name);
-    if (value != null) {
-      problems.accept(
-          "option " + name + " '" + value + "' is invalid; the default applies", remedy);
+    if (texts.get(name) != null) {
+      problems.accept(name, remedy);
     }
   }
 }

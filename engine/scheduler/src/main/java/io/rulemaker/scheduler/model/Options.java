@@ -75,7 +75,7 @@ public final class Options {
    * Parses the options. An invalid value is replaced by its default.
    *
    * @param texts the configured values, by name
-   * @param problems receives a description of each invalid value and its remedy
+   * @param problems receives the name of each invalid option and the remedy
    */
   public Options(Map<String, String> texts, BiConsumer<String, String> problems) {
     this.texts = texts;

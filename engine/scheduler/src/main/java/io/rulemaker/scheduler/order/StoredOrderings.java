@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Ordering;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.ActionFactory;
@@ -52,6 +53,7 @@ final class StoredOrderings {
           // An action cannot precede itself. Ignore the ordering so that a typo cannot stall the
           // cluster.
           cluster.error(
+              Code.SELF_REFERENCE,
               null,
               "the ordering of '" + first.key + "' before itself is ignored",
               "specify two different resources or actions");

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.rules.place.ColocationConstraint;
 import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ final class ColocationConstraints {
       addSets(readSets(sets, score), score);
     } else if (cluster.isTemplateOrTag(dependent) && cluster.isTemplateOrTag(primary)) {
       cluster.error(
+          Code.TWO_TEMPLATES,
           constraint,
           "rsc '%s' and with-rsc '%s' are both templates or tags; the constraint is ignored"
               .formatted(dependent, primary),

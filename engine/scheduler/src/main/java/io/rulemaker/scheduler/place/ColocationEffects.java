@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.function.Predicate;
@@ -66,6 +67,7 @@ final class ColocationEffects {
   private void reportUnsatisfiable(Group group, Colocation by) {
     if (run.isFirstReport("group " + by.id())) {
       run.cluster.error(
+          Code.NO_EFFECT,
           null,
           "colocation '%s' has no effect: group '%s' can span nodes because it has collocated=false"
               .formatted(by.id(), group.id),

@@ -28,6 +28,7 @@ import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
@@ -108,6 +109,7 @@ final class ConclusionApplier {
       return part.parent instanceof Group ? part.parent : part;
     }
     cluster.warn(
+        Code.IGNORED_CONCLUSION,
         null,
         "%s affects the promotion of '%s', which is not promotable; the conclusion has no effect"
             .formatted(source, resource),
@@ -231,6 +233,7 @@ final class ConclusionApplier {
     }
     if (dependent == primary) {
       cluster.error(
+          Code.SELF_REFERENCE,
           null,
           "'%s' colocates '%s' with itself; the colocation is ignored".formatted(source, dependent),
           "specify two different resources");

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.place;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class ConstraintIdResolver {
     Resource resource = cluster.named(id);
     if (resource == null && !cluster.executorConnections.containsKey(id)) {
       cluster.error(
+          Code.UNKNOWN_REFERENCE,
           constraint,
           "the reference to '" + id + "' is ignored because it is not a resource, template or tag",
           "create the resource, or correct or remove the constraint");
@@ -81,6 +83,7 @@ final class ConstraintIdResolver {
       return RoleFilter.valueOf(role.name());
     }
     cluster.error(
+        Code.INVALID_VALUE,
         constraint,
         "invalid role '" + text + "'; the constraint is ignored",
         "use Started, Unpromoted, Promoted or Stopped");

@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.InstancePairing.PairingBasis;
@@ -122,6 +123,7 @@ final class InstanceColocation {
     int perNode = dependent.maxInstancesPerNode();
     if (perNode != clone.settings.nodeMax() && run.isFirstReport("interleave " + by.id())) {
       run.cluster.error(
+          Code.CONFLICTING_SETTINGS,
           null,
           "colocation '%s' cannot interleave '%s' with '%s': they allow %s and %s instances per node"
               .formatted(by.id(), dependent.id, clone.id, perNode, clone.settings.nodeMax()),

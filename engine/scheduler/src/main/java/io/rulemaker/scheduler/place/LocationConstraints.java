@@ -6,6 +6,7 @@ import io.rulemaker.rules.place.ProbeMode;
 import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +66,7 @@ final class LocationConstraints {
     ResourcePattern pattern = ResourcePattern.compile(text);
     if (pattern == null) {
       cluster.error(
+          Code.INVALID_VALUE,
           constraint,
           "rsc-pattern '%s' is not a valid regular expression; the constraint is ignored"
               .formatted(text),
@@ -116,6 +118,7 @@ final class LocationConstraints {
     Node node = cluster.nodes.named(nodeName);
     if (node == null) {
       cluster.warn(
+          Code.UNKNOWN_REFERENCE,
           constraint,
           "unknown node '" + nodeName + "'; the constraint is ignored",
           "correct or remove the constraint");
@@ -157,6 +160,7 @@ final class LocationConstraints {
       case "exclusive" -> ProbeMode.EXCLUSIVE;
       default -> {
         cluster.error(
+            Code.INVALID_VALUE,
             constraint,
             "invalid resource-discovery '" + text + "'; using always",
             "use always, never or exclusive");

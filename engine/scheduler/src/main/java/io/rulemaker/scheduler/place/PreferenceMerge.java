@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +89,7 @@ final class PreferenceMerge {
   private void reportBudgetExceeded() {
     if (run.isFirstReport("merge budget")) {
       run.cluster.warn(
+          Code.LIMIT_EXCEEDED,
           null,
           "the colocations of '%s' are too complex; only its nearest dependents are considered"
               .formatted(target.id),

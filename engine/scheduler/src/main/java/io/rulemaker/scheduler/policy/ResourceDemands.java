@@ -8,6 +8,7 @@ import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.HashMap;
@@ -63,6 +64,7 @@ final class ResourceDemands {
     named(demand, demand.resource()).forEach(resource -> setUtilization(resource, demand));
     if (cluster.options().placementStrategy == Options.Placement.DEFAULT) {
       cluster.warn(
+          Code.IGNORED_CONCLUSION,
           null,
           conclusions.derivationOf(demand)
               + " sets a utilization, which does not limit placement with"

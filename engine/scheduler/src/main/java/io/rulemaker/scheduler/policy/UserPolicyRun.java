@@ -15,6 +15,7 @@ import io.rulemaker.rules.safety.SplitBrainRisk;
 import io.rulemaker.scheduler.config.OptionsReader;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
@@ -157,6 +158,7 @@ public final class UserPolicyRun {
     }
     Object first = conclusions.of(FencingDemand.class).get(0);
     cluster.error(
+        Code.IGNORED_CONCLUSION,
         null,
         ("%s requests fencing of %s, but policies may fence at most %s of %s nodes at once;"
                 + " the request is ignored")
@@ -173,6 +175,7 @@ public final class UserPolicyRun {
       reportHolds(demand, node);
       if (!cluster.options().fencingEnabled || !cluster.fencingAvailable()) {
         cluster.warn(
+            Code.IGNORED_CONCLUSION,
             null,
             conclusions.derivationOf(demand)
                 + " requests fencing of "
