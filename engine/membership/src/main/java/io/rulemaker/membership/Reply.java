@@ -331,6 +331,7 @@ public sealed interface Reply extends Message {
    *     none did
    * @param instance the service instance that the devices fenced; null if unknown or none
    * @param watchdogWait how the watchdog wait ended; null unless that determined the outcome
+   * @param fellBack whether it succeeded only after a device had failed
    */
   record Fencing(
       String target,
@@ -342,7 +343,8 @@ public sealed interface Reply extends Message {
       long tookMs,
       String deviceDigest,
       String instance,
-      WatchdogWait watchdogWait) {
+      WatchdogWait watchdogWait,
+      boolean fellBack) {
     /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
     public enum WatchdogWait {
       /** The target is assumed to run no resources. */
@@ -359,7 +361,7 @@ public sealed interface Reply extends Message {
         String outcome,
         String detail,
         long tookMs) {
-      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, null);
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, null, false);
     }
 
     public Fencing {
@@ -369,7 +371,17 @@ public sealed interface Reply extends Message {
 
     Fencing withoutDetail() {
       return new Fencing(
-          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance, watchdogWait);
+          target,
+          action,
+          origin,
+          atMs,
+          outcome,
+          "",
+          tookMs,
+          deviceDigest,
+          instance,
+          watchdogWait,
+          fellBack);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

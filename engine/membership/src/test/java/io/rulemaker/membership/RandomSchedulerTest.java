@@ -80,8 +80,9 @@ class RandomSchedulerTest {
     }
 
     assertTrue(mistakes >= 10, "only " + mistakes + " random actions were scheduled");
-    List<String> violations = cluster.virtual.actualState().drainViolations();
-    assertEquals(List.of(), violations.stream().filter(ActualState::isSplitBrain).toList());
+    List<ActualState.Violation> violations = cluster.virtual.actualState().drainViolations();
+    assertEquals(
+        List.of(), violations.stream().filter(ActualState.Violation::isSplitBrain).toList());
   }
 
   private void disturb(ScriptedCluster.Machine machine) {

@@ -328,14 +328,14 @@ public final class Replay {
     connectivity.configure(view.cluster());
     listener.converged(timeMs(), placements(view));
     checkPolicies(number, step.line());
-    for (String violation : actualState().drainViolations()) {
+    for (ActualState.Violation violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
-        boolean splitBrain = ActualState.isSplitBrain(violation);
+        boolean splitBrain = violation.isSplitBrain();
         if (splitBrain && !CibQueries.fencingEnabled(cluster.cib())) {
           note("fencing is disabled, so resources start before an unreachable node stops them");
         }
         String expected = splitBrain ? "no split brain" : "no safety violation";
-        report(number, Check.failed(step.line(), expected, violation));
+        report(number, Check.failed(step.line(), expected, violation.text()));
       }
     }
     Set<String> fenced = new TreeSet<>(cluster.virtual().fencer().drainFencedNodes());
@@ -367,19 +367,20 @@ public final class Replay {
   }
 
   /** Returns whether the step expects the resource named in a violation to run on several nodes. */
-  private boolean isExpected(String violation, Step step) {
-    String resource = violation.substring(0, violation.indexOf(' '));
+  private boolean isExpected(ActualState.Violation violation, Step step) {
+    String resource = violation.resource();
     BiPredicate<String, Set<String>> several =
         (id, nodes) ->
             nodes.size() > 1 && CibQueries.primitives(cluster.cib(), id).contains(resource);
-    return step.expected().stream()
-        .anyMatch(
-            each ->
-                violation.contains(" was promoted ")
-                    ? each instanceof Expectation.Promoted p
-                        && several.test(p.resource(), p.nodes())
-                    : each instanceof Expectation.Running r
-                        && several.test(r.resource(), r.nodes()));
+    return violation.isSplitBrain()
+        && step.expected().stream()
+            .anyMatch(
+                each ->
+                    violation.promoted()
+                        ? each instanceof Expectation.Promoted p
+                            && several.test(p.resource(), p.nodes())
+                        : each instanceof Expectation.Running r
+                            && several.test(r.resource(), r.nodes()));
   }
 
   private View view() {

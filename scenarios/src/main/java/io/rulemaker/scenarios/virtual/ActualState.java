@@ -61,7 +61,19 @@ public final class ActualState {
   private final Map<Key, Long> monitorDelaysMs = new HashMap<>();
 
   private final List<AgentFault> faults = new ArrayList<>();
-  private final List<String> violations = new ArrayList<>();
+  private final List<Violation> violations = new ArrayList<>();
+
+  /**
+   * A violated safety property.
+   *
+   * @param resource the resource that is active on too many nodes; null for other violations
+   * @param promoted whether that concerns its promoted role
+   */
+  public record Violation(String text, String resource, boolean promoted) {
+    public boolean isSplitBrain() {
+      return resource != null;
+    }
+  }
 
   /**
    * Returns whether an id refers to the named resource or to one of its clone instances, such as
@@ -118,7 +130,7 @@ public final class ActualState {
     if (!request.is(Task.START) && !request.is(Task.STOP) && !request.is(Task.MIGRATE_FROM)) {
       return ExitCode.NOT_RUNNING;
     }
-    violations.add(
+    violated(
         "%s on %s did not use the agent and parameters of the running service, so no operation"
                 .formatted(request.key(), request.node())
             + " will stop it");
@@ -163,9 +175,10 @@ public final class ActualState {
     if (!device && !request.meta().containsKey("clone_max")) {
       for (String node : nodesOf(request.resource())) {
         if (!node.equals(request.node())) {
-          violations.add(
+          String text =
               "%s was started on %s while it was running on %s"
-                  .formatted(request.resource(), request.node(), node));
+                  .formatted(request.resource(), request.node(), node);
+          violations.add(new Violation(text, request.resource(), false));
         }
       }
     }
@@ -178,15 +191,11 @@ public final class ActualState {
     Set<String> others = promotedNodesOf(resource);
     others.remove(request.node());
     if (others.size() >= Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"))) {
-      violations.add(
+      String text =
           "%s was promoted on %s while it was promoted on %s"
-              .formatted(resource, request.node(), String.join(", ", others)));
+              .formatted(resource, request.node(), String.join(", ", others));
+      violations.add(new Violation(text, resource, true));
     }
-  }
-
-  /** Returns whether a violation is about a resource that is active on too many nodes. */
-  public static boolean isSplitBrain(String violation) {
-    return violation.contains(" while it was ");
   }
 
   private void put(OperationRequest request, Service service) {
@@ -317,13 +326,13 @@ public final class ActualState {
   }
 
   /** Returns and clears the invariant violations recorded since the last call. */
-  public List<String> drainViolations() {
-    List<String> taken = List.copyOf(violations);
+  public List<Violation> drainViolations() {
+    List<Violation> taken = List.copyOf(violations);
     violations.clear();
     return taken;
   }
 
   public void violated(String what) {
-    violations.add(what);
+    violations.add(new Violation(what, null, false));
   }
 }

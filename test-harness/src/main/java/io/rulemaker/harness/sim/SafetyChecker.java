@@ -415,9 +415,9 @@ class SafetyChecker implements Watcher {
   /** Checks the actual resource state for violations after a step. */
   @Override
   public void check() {
-    List<String> violations = actualState.drainViolations();
+    List<ActualState.Violation> violations = actualState.drainViolations();
     if (!violations.isEmpty() && shouldEnforceSafety()) {
-      throw new InvariantViolation(violations.get(0));
+      throw new InvariantViolation(violations.get(0).text());
     }
   }
 }

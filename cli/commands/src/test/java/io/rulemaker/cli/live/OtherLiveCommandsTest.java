@@ -372,7 +372,8 @@ Fencing History:
             0,
             null,
             null,
-            Reply.Fencing.WatchdogWait.ELAPSED));
+            Reply.Fencing.WatchdogWait.ELAPSED,
+            false));
     cluster.fencings.add(
         new Reply.Fencing(
             "n3",
@@ -384,7 +385,8 @@ Fencing History:
             0,
             null,
             null,
-            Reply.Fencing.WatchdogWait.CANCELED));
+            Reply.Fencing.WatchdogWait.CANCELED,
+            false));
     for (String text : List.of(ok("status"), ok("fence", "history"))) {
       assertTrue(text.contains("watchdog fencing of n2 successful: "), text);
       assertTrue(text.contains("watchdog fencing of n3 canceled: "), text);

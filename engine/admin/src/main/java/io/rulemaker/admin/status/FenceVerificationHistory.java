@@ -2,7 +2,6 @@ package io.rulemaker.admin.status;
 
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
@@ -73,7 +72,7 @@ public final class FenceVerificationHistory {
     }
     for (Reply.Fencing fencing : state.fencings()) {
       boolean ended = fencing.outcome().equals("done") || fencing.outcome().equals("failed");
-      boolean done = fencing.outcome().equals("done") && !fellBack(fencing);
+      boolean done = fencing.outcome().equals("done") && !fencing.fellBack();
       // Ignore successful unfencing: it does not show that the device can fence the node.
       boolean counts = ended && !(done && fencing.action().equals("on"));
       if (counts && fencing.target().equals(node) && fencing.atMs() / 1000 >= last.atSeconds()) {
@@ -81,11 +80,6 @@ public final class FenceVerificationHistory {
       }
     }
     return last;
-  }
-
-  /** Returns whether a fencing succeeded only after a device had failed. */
-  static boolean fellBack(Reply.Fencing fencing) {
-    return fencing.detail() != null && fencing.detail().startsWith(FencingResult.DEVICE_FAILED);
   }
 
   /** Formats the age of a verification for display. */

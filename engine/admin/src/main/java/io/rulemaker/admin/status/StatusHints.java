@@ -145,7 +145,7 @@ record StatusHints(Reply.State state, Cluster cluster) {
   private List<String> failedDeviceHints() {
     Map<String, Reply.Fencing> last = new TreeMap<>();
     state.fencings().stream()
-        .filter(FenceVerificationHistory::fellBack)
+        .filter(Reply.Fencing::fellBack)
         .forEach(fencing -> last.put(fencing.target(), fencing));
     if (!last.isEmpty()) {
       Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, cluster);

@@ -22,6 +22,7 @@ import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.controller.report.RecentCauses.Explained;
 import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
@@ -48,15 +49,11 @@ public final class TimelineBuilder {
   private static final int OUTPUT_LINES = 10;
   private static final int OUTPUT_LINE_LENGTH = 200;
 
-  /** The text that follows the node name in the event that announces a new leader. */
-  public static final String BECAME_LEADER = " became the leader";
-
   /** How often a live recording should be polled and confirmed, in ms. */
   public static final long POLL_INTERVAL_MS = 1_000;
 
   static final String NO_QUORUM = "no quorum";
   private static final String BROKER_OUTAGE = "the Kafka brokers were unavailable to this member";
-  private static final String QUORUM_REGAINED = "quorum regained";
 
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
@@ -170,7 +167,8 @@ public final class TimelineBuilder {
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
-      addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
+      String leader = beginning.controller().node();
+      addEvent(atMs, Kind.NEWS, Code.LEADER_ELECTED, "", leader + " became the leader");
     }
     services.unobserved(gapMs, atMs, beginning.holders());
     configured(atMs, beginning.cib().child("configuration"));
@@ -220,19 +218,16 @@ public final class TimelineBuilder {
 
   /** Returns whether the cluster has quorum after the given events. */
   static boolean hasQuorum(List<TimelineEvent> events) {
-    return events.stream()
-        .map(TimelineEvent::text)
-        .filter(text -> text.equals(NO_QUORUM) || text.equals(QUORUM_REGAINED))
-        .reduce((first, second) -> second)
-        .orElse(QUORUM_REGAINED)
-        .equals(QUORUM_REGAINED);
+    List<Code> codes = events.stream().map(TimelineEvent::code).toList();
+    return codes.lastIndexOf(Code.QUORUM_LOST) <= codes.lastIndexOf(Code.QUORUM_REGAINED);
   }
 
   private void quorum(long sinceMs, long atMs, boolean now) {
     services.quorum(sinceMs, now);
     if (now != quorate) {
       quorate = now;
-      addClusterEvent(atMs, now ? QUORUM_REGAINED : NO_QUORUM);
+      Code code = now ? Code.QUORUM_REGAINED : Code.QUORUM_LOST;
+      addEvent(atMs, Kind.NEWS, code, "", now ? "quorum regained" : NO_QUORUM);
     }
   }
 
@@ -275,15 +270,15 @@ public final class TimelineBuilder {
     change.executors().forEach(services::addExecutor);
     change.awaited().forEach(services::awaited);
     for (String node : change.lost()) {
-      addEvent(atMs, Kind.FAILURE, node, node + " was lost");
+      addEvent(atMs, Kind.FAILURE, Code.NODE_LOST, node, node + " was lost");
       services.absent(node, Cause.LOST, contactMs, atMs);
     }
     for (String node : change.joined()) {
-      addEvent(atMs, Kind.NEWS, node, node + " joined");
+      addEvent(atMs, Kind.NEWS, Code.NODE_JOINED, node, node + " joined");
       services.joined(node, contactMs);
     }
     for (String node : change.left()) {
-      addEvent(atMs, Kind.NEWS, node, node + " left");
+      addEvent(atMs, Kind.NEWS, Code.NODE_LEFT, node, node + " left");
       services.absent(node, Cause.LEFT, contactMs, atMs);
     }
     services.holdersChanged(
@@ -307,7 +302,8 @@ public final class TimelineBuilder {
     if (!unfences) {
       String success = "succeeded" + (reason.isEmpty() ? "" : " (" + reason + ")");
       String outcome = failure.isEmpty() ? success : failure;
-      addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
+      Code code = failure.isEmpty() ? Code.NODE_FENCED : Code.OTHER;
+      addEvent(atMs, Kind.FAILURE, code, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
       services.absent(node, Cause.FENCED, lastContactMs(atMs), atMs);
@@ -404,12 +400,12 @@ public final class TimelineBuilder {
   }
 
   public void addClusterEvent(long atMs, String text) {
-    addEvent(atMs, Kind.NEWS, "", text);
+    addEvent(atMs, Kind.NEWS, Code.OTHER, "", text);
   }
 
-  private void addEvent(long atMs, Kind kind, String subject, String text) {
+  private void addEvent(long atMs, Kind kind, Code code, String subject, String text) {
     extendTo(atMs);
-    events.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
+    events.add(new TimelineEvent(atMs, kind, code, subject, text, List.of(), List.of()));
   }
 
   private void extendTo(long atMs) {
@@ -440,14 +436,15 @@ public final class TimelineBuilder {
     actions.clear();
     List<Incident> ongoing = incidents.stream().filter(Incident::ongoing).toList();
     if (!ongoing.isEmpty()) {
-      addEvent(atMs, Kind.FAILURE, "", "continuation of incident " + ongoing.get(0).id());
+      addEvent(
+          atMs, Kind.FAILURE, Code.OTHER, "", "continuation of incident " + ongoing.get(0).id());
     }
     for (Incident incident : ongoing) {
       continueAt(atMs, incident.outages(), atMs);
       continueAt(atMs, incident.unknown(), Timeline.ONGOING);
     }
     if (!quorate) {
-      addClusterEvent(atMs, NO_QUORUM);
+      addEvent(atMs, Kind.NEWS, Code.QUORUM_LOST, "", NO_QUORUM);
     }
   }
 

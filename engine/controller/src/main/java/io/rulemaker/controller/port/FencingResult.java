@@ -16,9 +16,6 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
-  /** The prefix of the reason that is reported when fencing succeeded although a device failed. */
-  public static final String DEVICE_FAILED = "fell back after the failure of device ";
-
   /** What is known about a node after its watchdog wait has elapsed. */
   private static final String WATCHDOG_ASSUMED =
       "assumed after the watchdog wait to be reset or to have stopped its resources;"
@@ -39,6 +36,8 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   public enum Outcome {
     /** The action succeeded. After {@code off} or {@code reboot}, the target runs no resources. */
     DONE,
+    /** Like {@link #DONE}, but only after another device had failed. */
+    DONE_BY_FALLBACK,
     /** A device failed. The target's state is unknown. */
     FAILED,
     /** The target rejoined during its watchdog wait, and was not fenced. */
@@ -60,8 +59,11 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     if (!succeeded() || earlier == null || earlier.device == null || earlier.byWatchdog()) {
       return this;
     }
-    String failure = DEVICE_FAILED + "'" + earlier.device + "': " + earlier.reason;
-    return earlier.outcome == Outcome.FAILED ? new FencingResult(outcome, failure, device) : this;
+    String failure =
+        "fell back after the failure of device '" + earlier.device + "': " + earlier.reason;
+    return earlier.outcome == Outcome.FAILED
+        ? new FencingResult(Outcome.DONE_BY_FALLBACK, failure, device)
+        : this;
   }
 
   /** Returns whether this result assumes that the target was reset by its own watchdog. */
@@ -83,6 +85,10 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   }
 
   public boolean succeeded() {
-    return outcome == Outcome.DONE;
+    return outcome == Outcome.DONE || fellBack();
+  }
+
+  public boolean fellBack() {
+    return outcome == Outcome.DONE_BY_FALLBACK;
   }
 }

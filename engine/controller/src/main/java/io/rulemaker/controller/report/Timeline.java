@@ -56,6 +56,18 @@ public record Timeline(
     DECISION
   }
 
+  /** Identifies the events that change the leader, quorum or membership. */
+  public enum Code {
+    LEADER_ELECTED,
+    QUORUM_LOST,
+    QUORUM_REGAINED,
+    NODE_JOINED,
+    NODE_LEFT,
+    NODE_LOST,
+    NODE_FENCED,
+    OTHER
+  }
+
   /**
    * An event in the timeline.
    *
@@ -65,9 +77,15 @@ public record Timeline(
    * @param causes the causes of a decision's actions, and of the outages that followed the event
    */
   public record TimelineEvent(
-      long atMs, Kind kind, String subject, String text, List<String> details, List<Cause> causes) {
+      long atMs,
+      Kind kind,
+      Code code,
+      String subject,
+      String text,
+      List<String> details,
+      List<Cause> causes) {
     public TimelineEvent(long atMs, Kind kind, String subject, String text, List<String> details) {
-      this(atMs, kind, subject, text, details, List.of());
+      this(atMs, kind, Code.OTHER, subject, text, details, List.of());
     }
 
     public TimelineEvent {
@@ -80,7 +98,7 @@ public record Timeline(
       Map<String, Cause> all = new LinkedHashMap<>();
       Stream.concat(causes.stream(), more.stream())
           .forEach(each -> all.put(each.subject() + each.what(), each));
-      return new TimelineEvent(atMs, kind, subject, text, details, List.copyOf(all.values()));
+      return new TimelineEvent(atMs, kind, code, subject, text, details, List.copyOf(all.values()));
     }
   }
 

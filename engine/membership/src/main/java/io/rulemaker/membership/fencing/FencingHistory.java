@@ -97,7 +97,8 @@ public final class FencingHistory {
             tookMs,
             byDevice && cib != null ? FencingDigest.of(cib) : null,
             byDevice && !request.unfences() ? instance : null,
-            watchdogWaitOf(result)));
+            watchdogWaitOf(result),
+            result.fellBack()));
   }
 
   private static Fencing.WatchdogWait watchdogWaitOf(FencingResult result) {

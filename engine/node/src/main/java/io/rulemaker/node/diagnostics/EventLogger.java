@@ -63,7 +63,7 @@ public final class EventLogger {
     } else if (event instanceof Event.FencingFinished finished) {
       FencingResult result = finished.result();
       String fencing = describe(finished.request());
-      if (result.succeeded() && result.reason().startsWith(FencingResult.DEVICE_FAILED)) {
+      if (result.fellBack()) {
         LOG.error("Fenced {} with device {}: {}", fencing, result.device(), result.detail());
       } else if (result.succeeded() && result.byWatchdog()) {
         LOG.warn("Fenced {} with device {}: {}", fencing, result.device(), result.detail());

@@ -7,13 +7,13 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.admin.status.Progress;
 import io.rulemaker.agents.SecretStore;
-import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.Decided;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
@@ -80,7 +80,7 @@ public final class Integrations implements AutoCloseable {
       TimelineEvent each = events.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each recording segment repeats the "became leader" event, so send it only once per term.
-      if (newTerm || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
+      if (newTerm || each.code() != Code.LEADER_ELECTED) {
         add(Notification.of(cluster, Progress.at(stepTerm, step, i), each, decided));
       }
     }

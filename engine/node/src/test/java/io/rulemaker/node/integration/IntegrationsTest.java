@@ -23,6 +23,7 @@ import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.controller.status.StatusDocument;
@@ -178,8 +179,19 @@ class IntegrationsTest {
   @Test
   void sendsBecameLeaderEventOncePerTerm() throws Exception {
     Integrations member = member("n1");
-    recordFailure(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
-    recordFailure(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);
+    var elected =
+        new TimelineEvent(
+            AT_MS,
+            Kind.FAILURE,
+            Code.LEADER_ELECTED,
+            "",
+            "n1 became the leader",
+            List.of(),
+            List.of());
+    for (int step = 1; step <= 2; step++) {
+      member.onStep(
+          3, step, new Recording.StepTaken(AT_MS, List.of(), List.of()), List.of(elected));
+    }
     recordFailure(member, 3, "web failed");
     assertEquals("demo/3-1-0 n1 became the leader", next());
     assertEquals("demo/3-3-0 web failed", next());
