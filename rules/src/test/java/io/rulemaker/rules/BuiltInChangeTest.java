@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,7 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests custom policies that replace, disable or add built-in rules. */
 class BuiltInChangeTest {
   private static final QuorumSetting WITHOUT_QUORUM =
-      new QuorumSetting("stop", false, true, true, false);
+      fact(QuorumSetting.class, "stop")
+          .with(QuorumSetting::fencingEnabled, QuorumSetting::everQuorate);
 
   /**
    * A resource with stickiness 7 and migration threshold 3 that runs on n1 and has failed three
@@ -41,7 +43,7 @@ class BuiltInChangeTest {
   private static final List<Object> WEB =
       List.of(
           new ConfiguredResource("web", ResourceKind.PRIMITIVE, "", "", 0, true, 7, 3, ""),
-          new Running("web", "n1", ResourceRole.STARTED, false, false),
+          fact(Running.class, "web", "n1", ResourceRole.STARTED, List.of()).build(),
           new FailCount("web", "n2", 3, false));
 
   private static UserPolicies compile(String text) throws PolicyException {
@@ -199,7 +201,12 @@ class BuiltInChangeTest {
         then insertLogical( new QuorumPosture( $policy ) ); end
         """;
     PolicySet policies = PolicySet.builtIn().with(compile(rule));
-    QuorumSetting unsafe = new QuorumSetting("ignore", false, true, true, true);
+    QuorumSetting unsafe =
+        fact(QuorumSetting.class, "ignore")
+            .with(
+                QuorumSetting::fencingEnabled,
+                QuorumSetting::everQuorate,
+                QuorumSetting::thirdNode);
 
     PolicyFailure failure =
         assertThrows(
@@ -296,7 +303,14 @@ class BuiltInChangeTest {
 
   @Test
   void addsRuleToBuiltInPackage() throws PolicyException {
-    PromotionShape unusable = new PromotionShape(false, true, true, true, true, true, false);
+    PromotionShape unusable =
+        fact(PromotionShape.class)
+            .with(
+                PromotionShape::activeHere,
+                PromotionShape::knownHere,
+                PromotionShape::known,
+                PromotionShape::cloneActiveHere,
+                PromotionShape::cloneKnownHere);
     PolicySet policies =
         PolicySet.builtIn()
             .with(

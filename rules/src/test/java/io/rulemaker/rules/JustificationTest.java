@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -17,7 +18,7 @@ class JustificationTest {
   private static final List<Object> WEB =
       List.of(
           new ConfiguredResource("web", ResourceKind.PRIMITIVE, "", "", 0, true, 7, 3, ""),
-          new Running("web", "n1", ResourceRole.STARTED, false, false));
+          fact(Running.class, "web", "n1", ResourceRole.STARTED, List.of()).build());
 
   @Test
   void explainsBuiltInRuleWithMatchedFacts() {

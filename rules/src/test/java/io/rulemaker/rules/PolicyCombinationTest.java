@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.rules.fact.ClusterNode;
@@ -57,7 +58,9 @@ class PolicyCombinationTest {
   }
 
   private static ClusterNode node(String name) {
-    return new ClusterNode(name, NodeKind.CLUSTER, name.equals("n1"), true, false, false, false);
+    return fact(ClusterNode.class, name, NodeKind.CLUSTER)
+        .set(ClusterNode::online, name.equals("n1"))
+        .with(ClusterNode::available);
   }
 
   @Test

@@ -167,7 +167,7 @@ class ProtocolCostTest implements Watcher {
     }
     Set<String> names = new TreeSet<>();
     IntStream.range(0, members).forEach(i -> names.add("n%02d".formatted(i)));
-    QuorumCounter.Settings quorum = new QuorumCounter.Settings(names, false, false, false, null);
+    QuorumCounter.Settings quorum = QuorumCounter.Settings.majorityOf(names);
     RandomChoices fixed = new RandomChoices.None(new Timing(10, 10, 50, 1_000, -1));
     cluster = new VirtualCluster(quorum, PolicySet.builtIn(), cib, 1_767_225_600_000L, fixed, null);
     names.forEach(name -> cluster.boot(cluster.machine(name)));

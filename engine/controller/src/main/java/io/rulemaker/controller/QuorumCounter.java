@@ -68,6 +68,11 @@ public final class QuorumCounter {
           false);
     }
 
+    /** Creates settings in which quorum is a simple majority of the members. */
+    public static Settings majorityOf(Set<String> members) {
+      return new Settings(members, false, false, false, null);
+    }
+
     public Set<String> members() {
       return votes.keySet();
     }

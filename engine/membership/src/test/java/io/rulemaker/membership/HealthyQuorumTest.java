@@ -344,7 +344,7 @@ class HealthyQuorumTest {
     cib.children("status").forEach(Element::detach);
     cluster =
         new VirtualCluster(
-            new QuorumCounter.Settings(Set.copyOf(names), false, false, false, null),
+            QuorumCounter.Settings.majorityOf(Set.copyOf(names)),
             PolicySet.builtIn(),
             cib,
             1_767_225_600_000L,

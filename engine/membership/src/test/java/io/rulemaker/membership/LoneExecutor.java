@@ -39,11 +39,7 @@ final class LoneExecutor {
   private final ExecutorNode node =
       new ExecutorNode(
           new MemberSettings(
-              "x",
-              "test",
-              new QuorumCounter.Settings(Set.of("a"), false, false, false, null),
-              1_000,
-              INSTANCE),
+              "x", "test", QuorumCounter.Settings.majorityOf(Set.of("a")), 1_000, INSTANCE),
           TIMEOUT_MS,
           null);
 

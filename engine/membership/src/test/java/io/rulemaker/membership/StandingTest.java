@@ -59,8 +59,7 @@ class StandingTest {
 
   /** Returns a member that has received its first heartbeat at the given time. */
   private static Member follower(Map<String, Long> respondedMs, long arrivalMs) {
-    QuorumCounter.Settings quorum =
-        new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
+    QuorumCounter.Settings quorum = QuorumCounter.Settings.majorityOf(Set.copyOf(NODES));
     Member b =
         new Member(
             new MemberSettings("b", "demo", quorum, 1_000, "b-1"), PolicySet.builtIn(), null);

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.act;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -12,22 +14,45 @@ class MovesPolicyTest extends PolicyTest {
 
   @Test
   void migratesHealthyResourceBetweenCleanNodes() {
-    given(new MigrationCandidate(true, true, false, false, false, false)).derives(new MayMigrate());
+    given(
+            fact(MigrationCandidate.class)
+                .with(MigrationCandidate::allowed, MigrationCandidate::managed))
+        .derives(new MayMigrate());
   }
 
   @Test
   void preventsMigrationIfAnyPreconditionFails() {
-    given(new MigrationCandidate(false, true, false, false, false, false))
+    given(fact(MigrationCandidate.class).with(MigrationCandidate::managed))
         .derivesNo(MayMigrate.class);
-    given(new MigrationCandidate(true, false, false, false, false, false))
+    given(fact(MigrationCandidate.class).with(MigrationCandidate::allowed))
         .derivesNo(MayMigrate.class);
-    given(new MigrationCandidate(true, true, true, false, false, false))
+    given(
+            fact(MigrationCandidate.class)
+                .with(
+                    MigrationCandidate::allowed,
+                    MigrationCandidate::managed,
+                    MigrationCandidate::failed))
         .derivesNo(MayMigrate.class);
-    given(new MigrationCandidate(true, true, false, true, false, false))
+    given(
+            fact(MigrationCandidate.class)
+                .with(
+                    MigrationCandidate::allowed,
+                    MigrationCandidate::managed,
+                    MigrationCandidate::startPending))
         .derivesNo(MayMigrate.class);
-    given(new MigrationCandidate(true, true, false, false, true, false))
+    given(
+            fact(MigrationCandidate.class)
+                .with(
+                    MigrationCandidate::allowed,
+                    MigrationCandidate::managed,
+                    MigrationCandidate::sourceUnclean))
         .derivesNo(MayMigrate.class);
-    given(new MigrationCandidate(true, true, false, false, false, true))
+    given(
+            fact(MigrationCandidate.class)
+                .with(
+                    MigrationCandidate::allowed,
+                    MigrationCandidate::managed,
+                    MigrationCandidate::targetUnclean))
         .derivesNo(MayMigrate.class);
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.act;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -15,33 +17,46 @@ class NoQuorumPolicyTest extends PolicyTest {
 
   @Test
   void allowsStartAndPromotionWithQuorum() {
-    given(new QuorumNeed(true, "stop", false, true, false)).derives(RUNNABLE);
-    given(new QuorumNeed(true, "demote", true, true, true)).derives(RUNNABLE);
+    given(fact(QuorumNeed.class, "stop").with(QuorumNeed::quorate, QuorumNeed::roleRises))
+        .derives(RUNNABLE);
+    given(
+            fact(QuorumNeed.class, "demote")
+                .with(
+                    QuorumNeed::quorate,
+                    QuorumNeed::fullyActive,
+                    QuorumNeed::roleRises,
+                    QuorumNeed::promotable))
+        .derives(RUNNABLE);
   }
 
   @Test
   void allowsStartWithoutQuorumUnderIgnoreAndFencePolicies() {
-    given(new QuorumNeed(false, "ignore", false, true, false)).derives(RUNNABLE);
-    given(new QuorumNeed(false, "fence", false, true, false)).derives(RUNNABLE);
+    given(fact(QuorumNeed.class, "ignore").with(QuorumNeed::roleRises)).derives(RUNNABLE);
+    given(fact(QuorumNeed.class, "fence").with(QuorumNeed::roleRises)).derives(RUNNABLE);
   }
 
   @Test
   void blocksStartWithoutQuorumUnderStopPolicy() {
-    given(new QuorumNeed(false, "stop", true, false, true)).derives(NO_QUORUM);
+    given(fact(QuorumNeed.class, "stop").with(QuorumNeed::fullyActive, QuorumNeed::promotable))
+        .derives(NO_QUORUM);
   }
 
   @Test
   void freezePolicyKeepsActiveResourcesButBlocksStartAndPromotion() {
     QuorumVerdict frozen = QuorumVerdict.block("quorum freeze");
-    given(new QuorumNeed(false, "freeze", true, false, false)).derives(QuorumVerdict.keep());
-    given(new QuorumNeed(false, "freeze", true, true, true)).derives(frozen);
-    given(new QuorumNeed(false, "freeze", false, false, false)).derives(frozen);
+    given(fact(QuorumNeed.class, "freeze").with(QuorumNeed::fullyActive))
+        .derives(QuorumVerdict.keep());
+    given(
+            fact(QuorumNeed.class, "freeze")
+                .with(QuorumNeed::fullyActive, QuorumNeed::roleRises, QuorumNeed::promotable))
+        .derives(frozen);
+    given(fact(QuorumNeed.class, "freeze").build()).derives(frozen);
   }
 
   @Test
   void keepsPromotableInstancesUnpromotedUnderDemotePolicy() {
-    given(new QuorumNeed(false, "demote", true, false, true))
+    given(fact(QuorumNeed.class, "demote").with(QuorumNeed::fullyActive, QuorumNeed::promotable))
         .derives(QuorumVerdict.runUnpromoted());
-    given(new QuorumNeed(false, "demote", true, false, false)).derives(NO_QUORUM);
+    given(fact(QuorumNeed.class, "demote").with(QuorumNeed::fullyActive)).derives(NO_QUORUM);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.compiler;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static io.rulemaker.rules.compiler.Examples.cluster;
 import static io.rulemaker.rules.compiler.Examples.compile;
 import static io.rulemaker.rules.compiler.Examples.policy;
@@ -93,7 +94,8 @@ class DroolsCompilerTest {
     String listing = "rule \"list\" when runs( $r, $n; ) then ban( $n, $r ); end\n";
     String selecting = "rule \"select\" when runs( \"g\", $n; ) then ban( $n, \"g\" ); end\n";
     List<Object> facts = cluster();
-    facts.add(new Running("g", "n1", ResourceRole.STARTED, false, false, false, List.of(), true));
+    facts.add(
+        fact(Running.class, "g", "n1", ResourceRole.STARTED, List.of()).with(Running::implied));
 
     assertEquals("n1=a", bans(query + listing, facts));
     assertEquals("n1=g", bans(query + selecting, facts));

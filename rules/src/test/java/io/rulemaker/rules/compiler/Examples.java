@@ -1,5 +1,7 @@
 package io.rulemaker.rules.compiler;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -70,14 +72,17 @@ final class Examples {
   static List<Object> cluster() {
     List<Object> facts = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
-      facts.add(new ClusterNode("n" + i, NodeKind.CLUSTER, true, i != 3, false, false, false));
+      facts.add(
+          fact(ClusterNode.class, "n" + i, NodeKind.CLUSTER)
+              .set(ClusterNode::available, i != 3)
+              .with(ClusterNode::online));
       facts.add(new NodeAttribute("n" + i, "free", i == 2 ? "7.5G" : "" + 10 * i));
     }
     facts.addAll(
         List.of(
             new DecisionTime(NOW_MS / 1000, 12, 0, 1),
             new ClusterOption("limit", "9"),
-            new Running("a", "n1", ResourceRole.STARTED, false, false),
+            fact(Running.class, "a", "n1", ResourceRole.STARTED, List.of()).build(),
             new FailCount("a", "n1", 2, false),
             new FailCount("b", "n1", 3, false),
             new FailCount("a", "n2", 1, false),

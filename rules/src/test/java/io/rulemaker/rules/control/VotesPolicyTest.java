@@ -1,5 +1,7 @@
 package io.rulemaker.rules.control;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.control.LowerExpectedVotes.Whose;
@@ -14,62 +16,77 @@ class VotesPolicyTest extends PolicyTest {
 
   @Test
   void requiresMajorityByDefault() {
-    given(new Partition(false, false, false, false)).derives(new VotesNeeded(Rule.MAJORITY));
+    given(fact(Partition.class).build()).derives(new VotesNeeded(Rule.MAJORITY));
   }
 
   @Test
   void acceptsOneOfTwoVotesInTwoNodeMode() {
-    given(new Partition(true, false, true, false)).derives(new VotesNeeded(Rule.ONE_OF_TWO));
+    given(fact(Partition.class).with(Partition::twoNode, Partition::sawAll))
+        .derives(new VotesNeeded(Rule.ONE_OF_TWO));
   }
 
   @Test
   void requiresBothNodesForFirstQuorumInTwoNodeMode() {
-    given(new Partition(true, false, false, false)).derives(new VotesNeeded(Rule.ALL_FIRST));
+    given(fact(Partition.class).with(Partition::twoNode)).derives(new VotesNeeded(Rule.ALL_FIRST));
   }
 
   @Test
   void requiresAllMembersForFirstQuorumWithWaitForAll() {
-    given(new Partition(false, true, false, true)).derives(new VotesNeeded(Rule.ALL_FIRST));
-    given(new Partition(false, true, true, false)).derives(new VotesNeeded(Rule.MAJORITY));
+    given(fact(Partition.class).with(Partition::waitForAll, Partition::tieBreaker))
+        .derives(new VotesNeeded(Rule.ALL_FIRST));
+    given(fact(Partition.class).with(Partition::waitForAll, Partition::sawAll))
+        .derives(new VotesNeeded(Rule.MAJORITY));
   }
 
   @Test
   void acceptsHalfOfVotesWithTieBreaker() {
-    given(new Partition(false, false, false, true))
+    given(fact(Partition.class).with(Partition::tieBreaker))
         .derives(new VotesNeeded(Rule.HALF_WITH_TIE_BREAKER));
   }
 
   @Test
   void lowersExpectedVotesWithLastManStandingOnceStable() {
-    given(new ExpectedVotes(true, false, false, true, 4, 3, 3))
+    given(
+            fact(ExpectedVotes.class, 4, 3, 3)
+                .with(ExpectedVotes::lastManStanding, ExpectedVotes::stable))
         .derives(new LowerExpectedVotes(Whose.ABSENT));
-    given(new ExpectedVotes(true, false, false, false, 4, 3, 3))
+    given(fact(ExpectedVotes.class, 4, 3, 3).with(ExpectedVotes::lastManStanding))
         .derivesNo(LowerExpectedVotes.class);
-    given(new ExpectedVotes(true, false, false, true, 3, 3, 3)).derivesNo(LowerExpectedVotes.class);
-    given(new ExpectedVotes(false, false, false, true, 4, 3, 3))
+    given(
+            fact(ExpectedVotes.class, 3, 3, 3)
+                .with(ExpectedVotes::lastManStanding, ExpectedVotes::stable))
+        .derivesNo(LowerExpectedVotes.class);
+    given(fact(ExpectedVotes.class, 4, 3, 3).with(ExpectedVotes::stable))
         .derivesNo(LowerExpectedVotes.class);
   }
 
   @Test
   void requiresTieBreakerToLowerExpectedVotesToOne() {
-    given(new ExpectedVotes(true, false, false, true, 2, 1, 1)).derivesNo(LowerExpectedVotes.class);
-    given(new ExpectedVotes(true, false, true, true, 2, 1, 1))
+    given(
+            fact(ExpectedVotes.class, 2, 1, 1)
+                .with(ExpectedVotes::lastManStanding, ExpectedVotes::stable))
+        .derivesNo(LowerExpectedVotes.class);
+    given(
+            fact(ExpectedVotes.class, 2, 1, 1)
+                .with(
+                    ExpectedVotes::lastManStanding,
+                    ExpectedVotes::autoTieBreaker,
+                    ExpectedVotes::stable))
         .derives(new LowerExpectedVotes(Whose.ABSENT));
   }
 
   @Test
   void lowersExpectedVotesOnGracefulLeaveWithAllowDownscale() {
-    given(new ExpectedVotes(false, true, false, false, 3, 3, 2))
+    given(fact(ExpectedVotes.class, 3, 3, 2).with(ExpectedVotes::allowDownscale))
         .derives(new LowerExpectedVotes(Whose.LEAVING));
-    given(new ExpectedVotes(false, false, false, false, 3, 3, 2))
-        .derivesNo(LowerExpectedVotes.class);
-    given(new ExpectedVotes(false, true, false, false, 3, 3, 3))
+    given(fact(ExpectedVotes.class, 3, 3, 2).build()).derivesNo(LowerExpectedVotes.class);
+    given(fact(ExpectedVotes.class, 3, 3, 3).with(ExpectedVotes::allowDownscale))
         .derivesNo(LowerExpectedVotes.class);
   }
 
   @Test
   void keepsExpectedVotesWhenLastMemberLeaves() {
-    given(new ExpectedVotes(false, true, false, false, 1, 1, 0))
+    given(fact(ExpectedVotes.class, 1, 1, 0).with(ExpectedVotes::allowDownscale))
         .derivesNo(LowerExpectedVotes.class);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.fence;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.fence.NodeFate.Fate;
@@ -57,33 +59,74 @@ class FencingPolicyTest extends PolicyTest {
 
   @Test
   void actionThatRequiresFencingWaitsForAllFencing() {
-    given(new NeedyAction(true, false, false, false)).derives(WaitForFencing.ifItHappens());
+    given(fact(NeedyAction.class).with(NeedyAction::needsFencing))
+        .derives(WaitForFencing.ifItHappens());
   }
 
   @Test
   void blocksStartUntilUnprobedNodeIsFenced() {
-    given(new NeedyAction(false, true, true, true)).derives(WaitForFencing.strictly());
-    given(new NeedyAction(false, false, true, true)).derivesNo(WaitForFencing.class);
-    given(new NeedyAction(false, true, false, true)).derivesNo(WaitForFencing.class);
-    given(new NeedyAction(false, true, true, false)).derivesNo(WaitForFencing.class);
+    given(
+            fact(NeedyAction.class)
+                .with(
+                    NeedyAction::start, NeedyAction::mayRunOnTarget, NeedyAction::unknownOnTarget))
+        .derives(WaitForFencing.strictly());
+    given(fact(NeedyAction.class).with(NeedyAction::mayRunOnTarget, NeedyAction::unknownOnTarget))
+        .derivesNo(WaitForFencing.class);
+    given(fact(NeedyAction.class).with(NeedyAction::start, NeedyAction::unknownOnTarget))
+        .derivesNo(WaitForFencing.class);
+    given(fact(NeedyAction.class).with(NeedyAction::start, NeedyAction::mayRunOnTarget))
+        .derivesNo(WaitForFencing.class);
   }
 
   @Test
   void delaysShutdownForManagedOrBlockedResources() {
-    given(new LeavingStop(false, false, true, false)).derives(new HoldShutdown());
-    given(new LeavingStop(false, false, false, true)).derives(new HoldShutdown());
-    given(new LeavingStop(false, false, false, false)).derivesNo(HoldShutdown.class);
-    given(new LeavingStop(true, false, true, false)).derivesNo(HoldShutdown.class);
-    given(new LeavingStop(false, true, true, true)).derivesNo(HoldShutdown.class);
+    given(fact(LeavingStop.class).with(LeavingStop::managed)).derives(new HoldShutdown());
+    given(fact(LeavingStop.class).with(LeavingStop::blocked)).derives(new HoldShutdown());
+    given(fact(LeavingStop.class).build()).derivesNo(HoldShutdown.class);
+    given(fact(LeavingStop.class).with(LeavingStop::resourceMaintenance, LeavingStop::managed))
+        .derivesNo(HoldShutdown.class);
+    given(
+            fact(LeavingStop.class)
+                .with(LeavingStop::nodeMaintenance, LeavingStop::managed, LeavingStop::blocked))
+        .derivesNo(HoldShutdown.class);
   }
 
   @Test
   void delaysFencingOfHighestPriorityNodeIfAtMostHalfOfNodesAreOnline() {
-    given(new PriorityDelayTarget(true, false, true, false, true)).derives(new DelayFencing());
-    given(new PriorityDelayTarget(false, false, true, false, true)).derivesNo(DelayFencing.class);
-    given(new PriorityDelayTarget(true, true, true, false, true)).derivesNo(DelayFencing.class);
-    given(new PriorityDelayTarget(true, false, false, false, true)).derivesNo(DelayFencing.class);
-    given(new PriorityDelayTarget(true, false, true, true, true)).derivesNo(DelayFencing.class);
-    given(new PriorityDelayTarget(true, false, true, false, false)).derivesNo(DelayFencing.class);
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(
+                    PriorityDelayTarget::member,
+                    PriorityDelayTarget::atMostHalfOnline,
+                    PriorityDelayTarget::highestPriority))
+        .derives(new DelayFencing());
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(PriorityDelayTarget::atMostHalfOnline, PriorityDelayTarget::highestPriority))
+        .derivesNo(DelayFencing.class);
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(
+                    PriorityDelayTarget::member,
+                    PriorityDelayTarget::online,
+                    PriorityDelayTarget::atMostHalfOnline,
+                    PriorityDelayTarget::highestPriority))
+        .derivesNo(DelayFencing.class);
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(PriorityDelayTarget::member, PriorityDelayTarget::highestPriority))
+        .derivesNo(DelayFencing.class);
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(
+                    PriorityDelayTarget::member,
+                    PriorityDelayTarget::atMostHalfOnline,
+                    PriorityDelayTarget::equalPriorities,
+                    PriorityDelayTarget::highestPriority))
+        .derivesNo(DelayFencing.class);
+    given(
+            fact(PriorityDelayTarget.class)
+                .with(PriorityDelayTarget::member, PriorityDelayTarget::atMostHalfOnline))
+        .derivesNo(DelayFencing.class);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.observe;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -12,38 +14,72 @@ class FailureExpiryPolicyTest extends PolicyTest {
 
   @Test
   void clearsFailCountOnceFailureTimeoutHasExpired() {
-    given(new RecordedFailure(true, true, false, true, false, true))
+    given(
+            fact(RecordedFailure.class)
+                .with(
+                    RecordedFailure::expired,
+                    RecordedFailure::counted,
+                    RecordedFailure::lastFailure,
+                    RecordedFailure::parametersChanged))
         .derives(new FailCountObsolete("it expired"));
   }
 
   @Test
   void keepsFailureWhileFailCountHasNotExpired() {
-    given(new RecordedFailure(true, true, true, false, false, false))
+    given(
+            fact(RecordedFailure.class)
+                .with(
+                    RecordedFailure::expired,
+                    RecordedFailure::counted,
+                    RecordedFailure::stillCounted))
         .derives(new FailureStillCounts());
-    given(new RecordedFailure(true, true, true, false, false, false))
+    given(
+            fact(RecordedFailure.class)
+                .with(
+                    RecordedFailure::expired,
+                    RecordedFailure::counted,
+                    RecordedFailure::stillCounted))
         .derivesNo(FailCountObsolete.class);
-    given(new RecordedFailure(true, true, false, false, false, false))
+    given(fact(RecordedFailure.class).with(RecordedFailure::expired, RecordedFailure::counted))
         .derivesNo(FailureStillCounts.class);
   }
 
   @Test
   void clearsConnectionFailureAfterReconnectInterval() {
-    given(new RecordedFailure(true, false, false, true, true, false))
+    given(
+            fact(RecordedFailure.class)
+                .with(
+                    RecordedFailure::expired,
+                    RecordedFailure::lastFailure,
+                    RecordedFailure::reconnectInterval))
         .derives(new FailCountObsolete("reconnect interval is set"));
-    given(new RecordedFailure(true, false, false, false, true, false))
+    given(
+            fact(RecordedFailure.class)
+                .with(RecordedFailure::expired, RecordedFailure::reconnectInterval))
         .derivesNo(FailCountObsolete.class);
-    given(new RecordedFailure(true, false, false, true, false, false))
+    given(fact(RecordedFailure.class).with(RecordedFailure::expired, RecordedFailure::lastFailure))
         .derivesNo(FailCountObsolete.class);
   }
 
   @Test
   void clearsFailCountWhenParametersChange() {
     FailCountObsolete changed = new FailCountObsolete("resource parameters have changed");
-    given(new RecordedFailure(false, false, false, true, false, true)).derives(changed);
-    given(new RecordedFailure(true, true, true, true, false, true)).derives(changed);
-    given(new RecordedFailure(false, false, false, true, false, false))
+    given(
+            fact(RecordedFailure.class)
+                .with(RecordedFailure::lastFailure, RecordedFailure::parametersChanged))
+        .derives(changed);
+    given(
+            fact(RecordedFailure.class)
+                .with(
+                    RecordedFailure::expired,
+                    RecordedFailure::counted,
+                    RecordedFailure::stillCounted,
+                    RecordedFailure::lastFailure,
+                    RecordedFailure::parametersChanged))
+        .derives(changed);
+    given(fact(RecordedFailure.class).with(RecordedFailure::lastFailure))
         .derivesNo(FailCountObsolete.class);
-    given(new RecordedFailure(false, false, false, false, false, true))
+    given(fact(RecordedFailure.class).with(RecordedFailure::parametersChanged))
         .derivesNo(FailCountObsolete.class);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.observe;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -12,18 +14,27 @@ class MaintenancePolicyTest extends PolicyTest {
 
   @Test
   void managesResourcesByDefault() {
-    given(new ManagementSetting(false, false, false)).derives(Management.byCluster());
+    given(fact(ManagementSetting.class).build()).derives(Management.byCluster());
   }
 
   @Test
   void unmanagesResourceWhenIsManagedIsFalse() {
-    given(new ManagementSetting(true, false, false)).derives(Management.byUser());
+    given(fact(ManagementSetting.class).with(ManagementSetting::releasedByUser))
+        .derives(Management.byUser());
   }
 
   @Test
   void maintenanceOverridesIsManaged() {
-    given(new ManagementSetting(false, true, false)).derives(Management.inMaintenance());
-    given(new ManagementSetting(false, false, true)).derives(Management.inMaintenance());
-    given(new ManagementSetting(true, true, true)).derives(Management.inMaintenance());
+    given(fact(ManagementSetting.class).with(ManagementSetting::maintenance))
+        .derives(Management.inMaintenance());
+    given(fact(ManagementSetting.class).with(ManagementSetting::clusterMaintenance))
+        .derives(Management.inMaintenance());
+    given(
+            fact(ManagementSetting.class)
+                .with(
+                    ManagementSetting::releasedByUser,
+                    ManagementSetting::maintenance,
+                    ManagementSetting::clusterMaintenance))
+        .derives(Management.inMaintenance());
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.observe;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -63,29 +65,46 @@ class NodeConditionPolicyTest extends PolicyTest {
 
   @Test
   void reportsOnlyUnexpectedlyDownMemberIfFencingIsDisabled() {
-    given(new UnfencedNodeState(true, false, true))
+    given(
+            fact(UnfencedNodeState.class)
+                .with(UnfencedNodeState::member, UnfencedNodeState::expected))
         .derives(new FenceReason("peer is unexpectedly down"));
-    given(new UnfencedNodeState(false, false, true)).derivesNo(FenceReason.class);
-    given(new UnfencedNodeState(true, true, true)).derivesNo(FenceReason.class);
-    given(new UnfencedNodeState(true, false, false)).derivesNo(FenceReason.class);
+    given(fact(UnfencedNodeState.class).with(UnfencedNodeState::expected))
+        .derivesNo(FenceReason.class);
+    given(
+            fact(UnfencedNodeState.class)
+                .with(
+                    UnfencedNodeState::member,
+                    UnfencedNodeState::controllerUp,
+                    UnfencedNodeState::expected))
+        .derivesNo(FenceReason.class);
+    given(fact(UnfencedNodeState.class).with(UnfencedNodeState::member))
+        .derivesNo(FenceReason.class);
   }
 
   @Test
   void marksResourcesOfLostGuestNodeAsFailed() {
-    given(new LostNode(true, false, false, false)).derives(LossResponse.fenceAndFail());
-    given(new LostNode(true, false, true, true)).derives(LossResponse.fenceAndFail());
+    given(fact(LostNode.class).with(LostNode::guest)).derives(LossResponse.fenceAndFail());
+    given(
+            fact(LostNode.class)
+                .with(LostNode::guest, LostNode::connectionFailed, LostNode::fencingEnabled))
+        .derives(LossResponse.fenceAndFail());
   }
 
   @Test
   void allowsLostRemoteNodeToReconnectUnlessConnectionFailed() {
-    given(new LostNode(false, true, false, true)).derives(LossResponse.fenceUnlessReconnected());
-    given(new LostNode(false, true, true, true)).derives(LossResponse.fence());
+    given(fact(LostNode.class).with(LostNode::remote, LostNode::fencingEnabled))
+        .derives(LossResponse.fenceUnlessReconnected());
+    given(
+            fact(LostNode.class)
+                .with(LostNode::remote, LostNode::connectionFailed, LostNode::fencingEnabled))
+        .derives(LossResponse.fence());
   }
 
   @Test
   void fencesLostNodeOnlyIfFencingIsEnabled() {
-    given(new LostNode(false, false, false, true)).derives(LossResponse.fence());
-    given(new LostNode(false, false, false, false)).derivesNo(LossResponse.class);
-    given(new LostNode(false, true, false, false)).derivesNo(LossResponse.class);
+    given(fact(LostNode.class).with(LostNode::fencingEnabled)).derives(LossResponse.fence());
+    given(fact(LostNode.class).build()).derivesNo(LossResponse.class);
+    given(fact(LostNode.class).with(LostNode::remote)).derivesNo(LossResponse.class);
   }
 }

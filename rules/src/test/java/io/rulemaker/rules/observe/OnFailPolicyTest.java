@@ -1,5 +1,7 @@
 package io.rulemaker.rules.observe;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -12,19 +14,23 @@ class OnFailPolicyTest extends PolicyTest {
 
   /** Returns a failure of a managed resource in a cluster with fencing enabled. */
   private static OnFailSetting failed(String task, String onFail) {
-    return new OnFailSetting(task, onFail, false, false, true, true);
+    return fact(OnFailSetting.class, task, onFail)
+        .with(OnFailSetting::managed, OnFailSetting::fencingEnabled);
   }
 
   private static OnFailSetting inContainer(String onFail) {
-    return new OnFailSetting("monitor", onFail, true, false, true, true);
+    return fact(OnFailSetting.class, "monitor", onFail)
+        .with(OnFailSetting::launched, OnFailSetting::managed, OnFailSetting::fencingEnabled);
   }
 
   private static OnFailSetting ofConnection(String onFail, boolean managed) {
-    return new OnFailSetting("monitor", onFail, false, true, managed, true);
+    return fact(OnFailSetting.class, "monitor", onFail)
+        .set(OnFailSetting::managed, managed)
+        .with(OnFailSetting::connectionLost, OnFailSetting::fencingEnabled);
   }
 
   private static OnFailSetting withoutFencing(String task, String onFail) {
-    return new OnFailSetting(task, onFail, false, false, true, false);
+    return fact(OnFailSetting.class, task, onFail).with(OnFailSetting::managed);
   }
 
   @Test

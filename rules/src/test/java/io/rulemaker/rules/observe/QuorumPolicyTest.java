@@ -1,5 +1,7 @@
 package io.rulemaker.rules.observe;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -12,47 +14,68 @@ class QuorumPolicyTest extends PolicyTest {
 
   @Test
   void usesConfiguredPolicy() {
-    given(new QuorumSetting("freeze", false, true, true, false))
+    given(
+            fact(QuorumSetting.class, "freeze")
+                .with(QuorumSetting::fencingEnabled, QuorumSetting::everQuorate))
         .derives(new QuorumPosture("freeze"));
   }
 
   @Test
   void freezesInsteadOfIgnoringQuorumOnlyWithFencingAndThirdNode() {
-    given(new QuorumSetting("ignore", false, true, true, true))
+    given(
+            fact(QuorumSetting.class, "ignore")
+                .with(
+                    QuorumSetting::fencingEnabled,
+                    QuorumSetting::everQuorate,
+                    QuorumSetting::thirdNode))
         .derives(new QuorumPosture("freeze"));
-    given(new QuorumSetting("ignore", false, false, true, true))
+    given(
+            fact(QuorumSetting.class, "ignore")
+                .with(QuorumSetting::everQuorate, QuorumSetting::thirdNode))
         .derives(new QuorumPosture("ignore"));
-    given(new QuorumSetting("ignore", false, true, true, false))
+    given(
+            fact(QuorumSetting.class, "ignore")
+                .with(QuorumSetting::fencingEnabled, QuorumSetting::everQuorate))
         .derives(new QuorumPosture("ignore"));
   }
 
   @Test
   void keepsFencePolicyWhileQuorate() {
-    given(new QuorumSetting("suicide", true, true, false, false))
+    given(
+            fact(QuorumSetting.class, "suicide")
+                .with(QuorumSetting::quorate, QuorumSetting::fencingEnabled))
         .derives(new QuorumPosture("fence"));
   }
 
   @Test
   void fallsBackToStopPolicyIfClusterNeverHadQuorum() {
-    given(new QuorumSetting("fence", false, true, false, false)).derives(new QuorumPosture("stop"));
+    given(fact(QuorumSetting.class, "fence").with(QuorumSetting::fencingEnabled))
+        .derives(new QuorumPosture("stop"));
   }
 
   @Test
   void keepsFencePolicyAfterQuorumLoss() {
-    given(new QuorumSetting("fence", false, true, true, false)).derives(new QuorumPosture("fence"));
+    given(
+            fact(QuorumSetting.class, "fence")
+                .with(QuorumSetting::fencingEnabled, QuorumSetting::everQuorate))
+        .derives(new QuorumPosture("fence"));
   }
 
   @Test
   void fallsBackToStopPolicyWhenFencingIsDisabled() {
-    given(new QuorumSetting("fence", true, false, true, false)).derives(new QuorumPosture("stop"));
+    given(
+            fact(QuorumSetting.class, "fence")
+                .with(QuorumSetting::quorate, QuorumSetting::everQuorate))
+        .derives(new QuorumPosture("stop"));
   }
 
   @Test
   void fencesOnlineNodesOnlyWhenInquorateUnderFencePolicy() {
-    given(new QuorumLoss("fence", false, true))
+    given(fact(QuorumLoss.class, "fence").with(QuorumLoss::online))
         .derives(new FenceReason("cluster does not have quorum"));
-    given(new QuorumLoss("fence", true, true)).derivesNo(FenceReason.class);
-    given(new QuorumLoss("stop", false, true)).derivesNo(FenceReason.class);
-    given(new QuorumLoss("fence", false, false)).derivesNo(FenceReason.class);
+    given(fact(QuorumLoss.class, "fence").with(QuorumLoss::quorate, QuorumLoss::online))
+        .derivesNo(FenceReason.class);
+    given(fact(QuorumLoss.class, "stop").with(QuorumLoss::online)).derivesNo(FenceReason.class);
+    given(fact(QuorumLoss.class, "fence").build()).derivesNo(FenceReason.class);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.order;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static io.rulemaker.rules.order.OrderEffect.BLOCK;
 import static io.rulemaker.rules.order.OrderEffect.BLOCK_CHANGE;
 import static io.rulemaker.rules.order.OrderEffect.LIMIT_MIGRATION;
@@ -50,13 +51,17 @@ class OrderingEffectsPolicyTest extends PolicyTest {
 
   @Test
   void impliesNoReverseOrderingForActionWithoutInverse() {
-    given(new OrderedActions("monitor", "start", "", "stop", Strictness.OPTIONAL, true, false))
+    given(
+            fact(OrderedActions.class, "monitor", "start", "", "stop", Strictness.OPTIONAL)
+                .with(OrderedActions::symmetrical))
         .derives(new ActionOrder("monitor", "start", SEQUENCE));
   }
 
   @Test
   void doesNotBlockStopOfNextSet() {
-    given(new OrderedActions("start", "stop", "stop", "start", Strictness.MANDATORY, true, true))
+    given(
+            fact(OrderedActions.class, "start", "stop", "stop", "start", Strictness.MANDATORY)
+                .with(OrderedActions::symmetrical, OrderedActions::betweenSets))
         .derives(
             new ActionOrder("start", "stop", SEQUENCE),
             new ActionOrder("start", "stop", TRIGGER),

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.place;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -38,7 +40,8 @@ class MigrationThresholdPolicyTest extends PolicyTest {
   void doesNotBanGroupForTheSumOfItsMembersFailures() {
     ConfiguredResource group =
         new ConfiguredResource("g", ResourceKind.GROUP, "", "", 0, true, 0, 3, "");
-    given(group, new FailCount("g", "n1", 3, false, true)).derivesNo(NodeBan.class);
+    given(group, fact(FailCount.class, "g", "n1", 3).with(FailCount::implied))
+        .derivesNo(NodeBan.class);
   }
 
   @ParameterizedTest

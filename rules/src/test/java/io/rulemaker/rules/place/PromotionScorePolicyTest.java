@@ -1,5 +1,7 @@
 package io.rulemaker.rules.place;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
@@ -13,35 +15,72 @@ class PromotionScorePolicyTest extends PolicyTest {
   @Test
   void usesScoreOnNodeWhereInstanceIsActiveOrProbed() {
     PromotionScoreCounts counts = new PromotionScoreCounts("known");
-    given(new PromotionShape(false, true, false, true, true, false, true)).derives(counts);
-    given(new PromotionShape(true, false, true, true, true, true, true)).derives(counts);
-    given(new PromotionShape(false, true, true, true, true, true, false))
+    given(
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::activeHere,
+                    PromotionShape::known,
+                    PromotionShape::cloneActiveHere,
+                    PromotionShape::usable))
+        .derives(counts);
+    given(
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::unique,
+                    PromotionShape::knownHere,
+                    PromotionShape::known,
+                    PromotionShape::cloneActiveHere,
+                    PromotionShape::cloneKnownHere,
+                    PromotionShape::usable))
+        .derives(counts);
+    given(
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::activeHere,
+                    PromotionShape::knownHere,
+                    PromotionShape::known,
+                    PromotionShape::cloneActiveHere,
+                    PromotionShape::cloneKnownHere))
         .derivesNo(PromotionScoreCounts.class);
   }
 
   @Test
   void usesScoreOnNodeWhereProbeFoundCloneInactive() {
-    given(new PromotionShape(false, false, false, true, false, true, true))
+    given(
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::known, PromotionShape::cloneKnownHere, PromotionShape::usable))
         .derives(new PromotionScoreCounts("probed"));
     given(
             // The score is ignored if another instance is active on the node.
-            new PromotionShape(false, false, false, true, true, true, true),
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::known,
+                    PromotionShape::cloneActiveHere,
+                    PromotionShape::cloneKnownHere,
+                    PromotionShape::usable),
             // The score is ignored if the node has not been probed.
-            new PromotionShape(false, false, false, true, false, false, true),
+            fact(PromotionShape.class).with(PromotionShape::known, PromotionShape::usable),
             // The score is ignored if the instance is unique and only other instances were probed.
-            new PromotionShape(true, false, false, true, false, true, true),
+            fact(PromotionShape.class)
+                .with(
+                    PromotionShape::unique,
+                    PromotionShape::known,
+                    PromotionShape::cloneKnownHere,
+                    PromotionShape::usable),
             // The score is ignored if the instance is not allowed on the node.
-            new PromotionShape(false, false, false, true, false, true, false))
+            fact(PromotionShape.class).with(PromotionShape::known, PromotionShape::cloneKnownHere))
         .derivesNo(PromotionScoreCounts.class);
   }
 
   @Test
   void usesPromotionScoreIfNoNodeHasBeenProbed() {
-    given(new PromotionShape(true, false, false, false, false, false, true))
+    given(fact(PromotionShape.class).with(PromotionShape::unique, PromotionShape::usable))
         .derives(new PromotionScoreCounts("none probed"));
     given(
-            new PromotionShape(true, false, false, true, false, false, true),
-            new PromotionShape(true, false, false, false, false, false, false))
+            fact(PromotionShape.class)
+                .with(PromotionShape::unique, PromotionShape::known, PromotionShape::usable),
+            fact(PromotionShape.class).with(PromotionShape::unique))
         .derivesNo(PromotionScoreCounts.class);
   }
 }

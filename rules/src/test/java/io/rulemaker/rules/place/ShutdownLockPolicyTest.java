@@ -1,5 +1,7 @@
 package io.rulemaker.rules.place;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.fact.ClusterNode;
@@ -23,7 +25,10 @@ class ShutdownLockPolicyTest extends PolicyTest {
   }
 
   private static ClusterNode n1(boolean unclean) {
-    return new ClusterNode("n1", NodeKind.CLUSTER, true, !unclean, false, false, unclean);
+    return fact(ClusterNode.class, "n1", NodeKind.CLUSTER)
+        .set(ClusterNode::available, !unclean)
+        .set(ClusterNode::unclean, unclean)
+        .with(ClusterNode::online);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.place;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -41,7 +43,7 @@ class StickinessPolicyTest extends PolicyTest {
   @Test
   void derivesNoStickinessForGroupOrCloneItself() {
     Running summary =
-        new Running("db", "n1", ResourceRole.STARTED, false, false, false, List.of(), true);
+        fact(Running.class, "db", "n1", ResourceRole.STARTED, List.of()).with(Running::implied);
     given(db(true, 5), summary).derivesNo(Stickiness.class);
   }
 }

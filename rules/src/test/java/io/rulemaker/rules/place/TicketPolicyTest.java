@@ -1,11 +1,14 @@
 package io.rulemaker.rules.place;
 
+import static io.rulemaker.rules.FactBuilder.fact;
+
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.fact.TicketState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests ticket constraints and loss policies (specification T-3 to T-6). */
@@ -17,9 +20,11 @@ class TicketPolicyTest extends PolicyTest {
   private static final NodeBan LOST = new NodeBan("db", "", "__loss_of_ticket__");
   private static final NodeBan NONE = new NodeBan("db", "", "__no_ticket__");
   private static final NodeBan STANDBY = new NodeBan("db", "", "__ticket_standby__");
-  private static final TicketState GRANTED = new TicketState("T", true, false);
-  private static final TicketState REVOKED = new TicketState("T", false, false);
-  private static final TicketState IN_STANDBY = new TicketState("T", true, true);
+  private static final TicketState GRANTED =
+      fact(TicketState.class, "T").with(TicketState::granted);
+  private static final TicketState REVOKED = fact(TicketState.class, "T").build();
+  private static final TicketState IN_STANDBY =
+      fact(TicketState.class, "T").with(TicketState::granted, TicketState::standby);
   private static final Running PROMOTED = running(ResourceRole.PROMOTED);
   private static final Running UNPROMOTED = running(ResourceRole.UNPROMOTED);
 
@@ -28,7 +33,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   private static Running running(ResourceRole role) {
-    return new Running("db", "n1", role, false, false);
+    return fact(Running.class, "db", "n1", role, List.of()).build();
   }
 
   @Test
@@ -68,7 +73,7 @@ class TicketPolicyTest extends PolicyTest {
       given(bound(policy, RoleFilter.ANY), REVOKED).derives(NONE);
       given(
               bound(policy, RoleFilter.ANY),
-              new Running("db", "n1", ResourceRole.STARTED, false, true))
+              fact(Running.class, "db", "n1", ResourceRole.STARTED, List.of()).with(Running::lost))
           .derives(NONE);
     }
     given(bound(LossPolicy.STOP, RoleFilter.PROMOTED), REVOKED).derives(NONE);

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.relate;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static io.rulemaker.rules.fact.ResourceKind.BUNDLE;
 import static io.rulemaker.rules.fact.ResourceKind.CLONE;
 import static io.rulemaker.rules.fact.ResourceKind.PRIMITIVE;
@@ -20,24 +21,25 @@ class ClonePolicyTest extends PolicyTest {
 
   private static ColocationSetting colocation(
       ResourceKind dependent, ResourceKind primary, boolean interleave) {
-    return new ColocationSetting(
-        true, true, RoleFilter.ANY, RoleFilter.ANY, dependent, primary, interleave);
+    return fact(ColocationSetting.class, RoleFilter.ANY, RoleFilter.ANY, dependent, primary)
+        .set(ColocationSetting::interleave, interleave)
+        .with(ColocationSetting::together, ColocationSetting::infinite);
   }
 
   @Test
   void ordersInstancesOnlyOfOrderedClone() {
-    given(new CloneSetting(true, false))
+    given(fact(CloneSetting.class).with(CloneSetting::ordered))
         .derives(
             new ActionOrder("start", "start", SEQUENCE),
             new ActionOrder("promote", "promote", SEQUENCE),
             new ActionOrder("demote", "demote", SEQUENCE, true),
             new ActionOrder("stop", "stop", SEQUENCE, true));
-    given(new CloneSetting(false, false)).derivesNo(ActionOrder.class, Interleave.class);
+    given(fact(CloneSetting.class).build()).derivesNo(ActionOrder.class, Interleave.class);
   }
 
   @Test
   void interleavesOrderingsIfConfigured() {
-    given(new CloneSetting(false, true)).derives(new Interleave());
+    given(fact(CloneSetting.class).with(CloneSetting::interleave)).derives(new Interleave());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.relate;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static io.rulemaker.rules.order.OrderEffect.BLOCK;
 import static io.rulemaker.rules.order.OrderEffect.LIMIT_MIGRATION;
 import static io.rulemaker.rules.order.OrderEffect.REQUIRE;
@@ -24,13 +25,21 @@ class GroupPolicyTest extends PolicyTest {
 
   @Test
   void startsMembersInOrderAndStopsThemInReverse() {
-    given(new GroupMember(true, true, true, false, false))
+    given(
+            fact(GroupMember.class)
+                .with(GroupMember::ordered, GroupMember::collocated, GroupMember::critical))
         .derives(WAITS, RESTARTS, STOPS_FIRST, STOPS_TOO, new MemberColocation(1_000_000, true));
   }
 
   @Test
   void ordersPromotionsAndDemotionsInPromotableClone() {
-    given(new GroupMember(true, true, true, true, false))
+    given(
+            fact(GroupMember.class)
+                .with(
+                    GroupMember::ordered,
+                    GroupMember::collocated,
+                    GroupMember::critical,
+                    GroupMember::promotable))
         .derives(
             WAITS,
             RESTARTS,
@@ -43,7 +52,13 @@ class GroupPolicyTest extends PolicyTest {
 
   @Test
   void stopsMemberThatIsActiveWithoutPreviousMember() {
-    given(new GroupMember(true, true, true, false, true))
+    given(
+            fact(GroupMember.class)
+                .with(
+                    GroupMember::ordered,
+                    GroupMember::collocated,
+                    GroupMember::critical,
+                    GroupMember::activeWithoutPrevious))
         .derives(
             WAITS,
             RESTARTS,
@@ -55,13 +70,18 @@ class GroupPolicyTest extends PolicyTest {
 
   @Test
   void givesNoInfluenceToMemberThatIsNotCritical() {
-    given(new GroupMember(false, true, false, false, false))
+    given(fact(GroupMember.class).with(GroupMember::collocated))
         .derives(new MemberColocation(1_000_000, false));
   }
 
   @Test
   void impliesNothingIfGroupIsNeitherOrderedNorColocated() {
-    given(new GroupMember(false, false, true, true, true))
+    given(
+            fact(GroupMember.class)
+                .with(
+                    GroupMember::critical,
+                    GroupMember::promotable,
+                    GroupMember::activeWithoutPrevious))
         .derivesNo(ActionOrder.class, MemberColocation.class);
   }
 }

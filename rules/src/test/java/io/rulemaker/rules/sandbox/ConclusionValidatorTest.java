@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static io.rulemaker.rules.sandbox.ConclusionValidator.validate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -27,7 +28,11 @@ class ConclusionValidatorTest {
   @Test
   void rejectsForgedFactsAndEvents() {
     for (Object forged :
-        List.of(new Quorum(true), new NodeLost("n1", 0), new QuorumLoss("stop", true, true), "x")) {
+        List.of(
+            new Quorum(true),
+            new NodeLost("n1", 0),
+            fact(QuorumLoss.class, "stop").with(QuorumLoss::quorate, QuorumLoss::online),
+            "x")) {
       assertThrows(EvaluationException.class, () -> validate(forged), forged.toString());
     }
   }

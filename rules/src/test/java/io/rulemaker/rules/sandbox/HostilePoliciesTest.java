@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -105,7 +106,9 @@ class HostilePoliciesTest {
         rule "a\\" + TRIPWIRE.touch() + \\"" when ClusterNode( $n : name, name != STRING )
         then insertLogical( new FencingDemand( $n, STRING ) ); end
         """;
-    Object node = new ClusterNode("n1", NodeKind.CLUSTER, true, true, false, false, false);
+    Object node =
+        fact(ClusterNode.class, "n1", NodeKind.CLUSTER)
+            .with(ClusterNode::online, ClusterNode::available);
     String reason =
         new Attempt(rule.replace("STRING", string))
             .run(proofs, List.of(node))

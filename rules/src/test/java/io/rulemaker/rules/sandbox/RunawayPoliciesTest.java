@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import static io.rulemaker.rules.FactBuilder.fact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,7 +50,9 @@ class RunawayPoliciesTest {
       facts.add(new ResourceMeta("r" + i, "m", "" + i));
     }
     for (int i = 0; i < 64; i++) {
-      facts.add(new ClusterNode("n" + i, NodeKind.CLUSTER, true, true, false, false, false));
+      facts.add(
+          fact(ClusterNode.class, "n" + i, NodeKind.CLUSTER)
+              .with(ClusterNode::online, ClusterNode::available));
       facts.add(new NodeAttribute("n" + i, "x", "a".repeat(5000)));
     }
     Map<String, Integer> scores = new HashMap<>(Map.of("n1", 1));

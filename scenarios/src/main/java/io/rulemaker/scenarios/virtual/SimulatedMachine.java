@@ -116,7 +116,7 @@ public final class SimulatedMachine {
   /** If this executor's node file lists no current member, rewrites it and restarts the service. */
   void reconfigureIfStranded(Set<String> members) {
     if (Collections.disjoint(quorum.members(), members)) {
-      quorum = new QuorumCounter.Settings(members, false, false, false, null);
+      quorum = QuorumCounter.Settings.majorityOf(members);
       kill();
       start();
     }

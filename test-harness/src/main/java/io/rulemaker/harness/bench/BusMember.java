@@ -49,8 +49,7 @@ final class BusMember {
       throws InterruptedException, LinkException {
     BenchNetwork network = new BenchNetwork(each -> channel(bus, keys, each, members));
     int leaseMs = bus.equals("jgroups") ? JGROUPS_LEASE_MS : BrokerFleet.LEASE_MS;
-    QuorumCounter.Settings votes =
-        new QuorumCounter.Settings(Set.copyOf(members.keySet()), false, false, false, null);
+    QuorumCounter.Settings votes = QuorumCounter.Settings.majorityOf(Set.copyOf(members.keySet()));
     network.attach(
         name,
         new Member(

@@ -80,8 +80,7 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
   }
 
   static MemberSettings settings(String node, long leaseMs) {
-    QuorumCounter.Settings votes =
-        new QuorumCounter.Settings(Set.of(LEADER), false, false, false, null);
+    QuorumCounter.Settings votes = QuorumCounter.Settings.majorityOf(Set.of(LEADER));
     return new MemberSettings(node, "bench", votes, leaseMs, "run-1");
   }
 

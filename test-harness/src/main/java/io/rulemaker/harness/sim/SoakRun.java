@@ -76,7 +76,7 @@ public final class SoakRun {
     this.random = new RandomChoices(options.seed());
     this.cluster =
         new VirtualCluster(
-            new QuorumCounter.Settings(Set.copyOf(MEMBERS), false, false, false, null),
+            QuorumCounter.Settings.majorityOf(Set.copyOf(MEMBERS)),
             PolicySet.builtIn(),
             SoakConfiguration.initial(MEMBERS),
             SimulationRun.START_MS,

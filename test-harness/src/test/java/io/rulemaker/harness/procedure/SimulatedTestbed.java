@@ -51,7 +51,7 @@ final class SimulatedTestbed implements Testbed {
       throws LabException {
     this.recorded = recorded;
     QuorumCounter.Settings quorum =
-        new QuorumCounter.Settings(new TreeSet<>(Procedure.NODES), false, false, false, null);
+        QuorumCounter.Settings.majorityOf(new TreeSet<>(Procedure.NODES));
     Element cib = procedure.cib();
     cib.children("status").forEach(Element::detach);
     cluster =

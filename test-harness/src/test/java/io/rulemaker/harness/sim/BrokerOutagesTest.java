@@ -30,7 +30,7 @@ class BrokerOutagesTest {
     RandomChoices fixed = new RandomChoices.None(TIMING);
     VirtualCluster cluster =
         new VirtualCluster(
-            new QuorumCounter.Settings(Set.of("n1"), false, false, false, null),
+            QuorumCounter.Settings.majorityOf(Set.of("n1")),
             PolicySet.builtIn(),
             cib,
             SimulationRun.START_MS,

@@ -32,7 +32,7 @@ class ExecutorWithFailingDiskTest {
   void startsResourcesAfterAllMembersRestart() {
     VirtualCluster cluster =
         new VirtualCluster(
-            new QuorumCounter.Settings(Set.copyOf(MEMBERS), false, false, false, null),
+            QuorumCounter.Settings.majorityOf(Set.copyOf(MEMBERS)),
             PolicySet.builtIn(),
             SmallClusters.cib(1, MEMBERS, true),
             1_767_225_600_000L,

@@ -34,7 +34,7 @@ class PendingDemoteTest {
   void newLeaderPromotesNoOtherInstanceUntilDemoteCompletes() throws CibException {
     cluster =
         new VirtualCluster(
-            new QuorumCounter.Settings(Set.of("n1", "n2", "n3"), false, false, false, null),
+            QuorumCounter.Settings.majorityOf(Set.of("n1", "n2", "n3")),
             PolicySet.builtIn(),
             ClusterReader.parse(CONFIGURATION, "the test", ClusterReader.Status.NONE),
             1_767_225_600_000L,

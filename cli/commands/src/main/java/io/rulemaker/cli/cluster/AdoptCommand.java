@@ -299,7 +299,7 @@ public final class AdoptCommand implements Callable<Integer> {
   private void switchBack() throws CommandFailure, IOException {
     Path saved = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(saved)) {
-      session.execute(Adoption.freeze(), new ChangeOptions(false, false, true, TIMEOUT_SECONDS, 0));
+      session.execute(Adoption.freeze(), ChangeOptions.DEFAULT.awaiting(TIMEOUT_SECONDS));
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));

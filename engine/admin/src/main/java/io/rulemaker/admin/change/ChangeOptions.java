@@ -23,4 +23,9 @@ public record ChangeOptions(
   public ChangeOptions withForce(boolean value) {
     return new ChangeOptions(dryRun, value, await, timeoutSeconds, undoAfterMs);
   }
+
+  /** Returns a copy that waits for convergence for at most the given number of seconds. */
+  public ChangeOptions awaiting(int seconds) {
+    return new ChangeOptions(dryRun, force, true, seconds, undoAfterMs);
+  }
 }

@@ -106,7 +106,8 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
   private Map<String, List<String>> stopped(Clone clone) {
     List<Node> occupied =
         nodes(clone).stream()
-            .filter(node -> node.online() || clone.isManaged() || view.shows(Show.NATIVE))
+            .filter(
+                node -> node.online() || clone.isManaged() || view.shows(Show.OFFLINE_INSTANCES))
             .toList();
     boolean disabled = targetRole(clone) == Role.STOPPED;
     Map<String, List<String>> lists = new TreeMap<>();

@@ -92,7 +92,7 @@ public record FailureSection(View view, Page page) {
     if (!entry.get("exit-reason", "").isEmpty()) {
       line.append(", exitreason='").append(entry.get("exit-reason")).append('\'');
     }
-    if (view.shows(Show.NATIVE) && Times.read(entry, "last-rc-change") == 0) {
+    if (view.shows(Show.UNIFORM_FAILURES) && Times.read(entry, "last-rc-change") == 0) {
       return line.toString();
     }
     if (entry.has("last-rc-change")) {
@@ -107,15 +107,18 @@ public record FailureSection(View view, Page page) {
 
   private void addXml(FailedOperationEntry failure, XmlNode xml) {
     Element entry = failure.xml();
-    xml.set(entry.has("operation_key") || view.shows(Show.NATIVE) ? "op_key" : "id", failure.key())
+    xml.set(
+            entry.has("operation_key") || view.shows(Show.UNIFORM_FAILURES) ? "op_key" : "id",
+            failure.key())
         .set("node", failure.node())
         .set("exitstatus", result(entry))
-        .set("exitreason", entry.get("exit-reason", view.shows(Show.NATIVE) ? "" : "none"))
+        .set(
+            "exitreason", entry.get("exit-reason", view.shows(Show.UNIFORM_FAILURES) ? "" : "none"))
         .set("exitcode", HistorySection.exitCode(entry))
         .set("call", entry.get("call-id"))
         .set("status", view.stateText(state(entry)));
     long changed = Times.read(entry, "last-rc-change");
-    if (changed > 0 || view.shows(Show.NATIVE)) {
+    if (changed > 0 || view.shows(Show.UNIFORM_FAILURES)) {
       xml.set("last-rc-change", changed > 0 ? page.times.iso(changed) : null)
           .set("queued", entry.get("queue-time"))
           .set("exec", entry.get("exec-time"))

@@ -72,7 +72,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
   /** Returns a node's histories. The native commands also list a fail count that has none. */
   private List<Element> histories(Node node, Element state) {
     List<Element> histories = new ArrayList<>(state.descendants("lrm_resource"));
-    if (view.shows(Show.NATIVE) && !node.failures().isEmpty()) {
+    if (view.shows(Show.ALL_FAILURES) && !node.failures().isEmpty()) {
       Set<String> ids = new HashSet<>();
       histories.forEach(history -> ids.add(InstanceIds.stripInstanceNumber(history.id())));
       for (Primitive primitive : view.cluster().primitives()) {
@@ -92,7 +92,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
   private boolean isShown(Primitive resource, Node node, Element history) {
     boolean failed = FailCounts.recorded(resource, node).count() > 0;
     return withOperations
-        ? !operations(history).isEmpty() || (failed && view.shows(Show.NATIVE))
+        ? !operations(history).isEmpty() || (failed && view.shows(Show.ALL_FAILURES))
         : failed;
   }
 
@@ -164,7 +164,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     values.forEach(xml::set);
     StringBuilder details = new StringBuilder();
     values.forEach((name, value) -> details.append(" %s=\"%s\"".formatted(name, value)));
-    if (view.shows(Show.TIMING) || (view.shows(Show.NATIVE) && code != 0)) {
+    if (view.shows(Show.TIMING) || (view.shows(Show.ALL_FAILURES) && code != 0)) {
       details.append(" rc=%d (%s)".formatted(code, result));
     }
     page.text.item(

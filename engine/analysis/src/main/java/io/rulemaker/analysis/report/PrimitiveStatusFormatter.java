@@ -24,7 +24,10 @@ public record PrimitiveStatusFormatter(View view, MaskedProbes maskedProbes) {
     String line = withoutFlags(resource, name, node) + ResourceText.suffix(flags(resource, node));
     String description = resource.config.definition().get("description");
     if (description != null && (several || withoutNode)) {
-      line += view.shows(Show.NATIVE) ? " (" + description + ")" : " " + description;
+      line +=
+          view.shows(Show.DESCRIPTIONS_IN_PARENTHESES)
+              ? " (" + description + ")"
+              : " " + description;
     }
     if (several && !withoutNode) {
       List<String> names = resource.seen.activeOn.stream().map(each -> each.name).toList();
@@ -117,7 +120,7 @@ public record PrimitiveStatusFormatter(View view, MaskedProbes maskedProbes) {
     if (resource.isBlocked()) {
       flags.add("blocked");
     } else if (seen.maintenance()) {
-      flags.add(view.shows(Show.NATIVE) ? "maintenance" : "unmanaged");
+      flags.add(view.shows(Show.MAINTENANCE_FLAG) ? "maintenance" : "unmanaged");
     } else if (!resource.isManaged()) {
       flags.add("unmanaged");
     }

@@ -122,14 +122,14 @@ public final class ResourceText {
   /** Returns the status flags of a group or clone, such as "disabled" or "unmanaged". */
   static List<String> collectiveFlags(View view, Resource resource) {
     List<String> flags = new ArrayList<>(managementFlag(view, resource));
-    if (view.shows(Show.NATIVE) ? resource.config.disabled() : isDisabled(resource)) {
-      flags.add(view.shows(Show.NATIVE) ? 0 : flags.size(), "disabled");
+    if (view.shows(Show.OWN_DISABLED_FLAG) ? resource.config.disabled() : isDisabled(resource)) {
+      flags.add(view.shows(Show.OWN_DISABLED_FLAG) ? 0 : flags.size(), "disabled");
     }
     return flags;
   }
 
   private static List<String> managementFlag(View view, Resource resource) {
-    if (view.shows(Show.NATIVE) && resource.seen.maintenance()) {
+    if (view.shows(Show.MAINTENANCE_FLAG) && resource.seen.maintenance()) {
       return List.of("maintenance");
     }
     return resource.isManaged() ? List.of() : List.of("unmanaged");
@@ -160,7 +160,9 @@ public final class ResourceText {
                 bundle.id,
                 bundle.settings().image(),
                 bundle.isUnique() ? " (unique)" : "",
-                description != null && view.shows(Show.NATIVE) ? " (" + description + ")" : "",
+                description != null && view.shows(Show.DESCRIPTIONS_IN_PARENTHESES)
+                    ? " (" + description + ")"
+                    : "",
                 suffix(managementFlag(view, bundle))));
     for (Bundle.Replica replica : replicas) {
       if (view.shows(Show.IMPLICIT) || !view.selection().names(bundle)) {

@@ -1,5 +1,7 @@
 package io.rulemaker.analysis.report;
 
+import java.util.Set;
+
 /** The options that change how nodes and resources are displayed. */
 public enum Show {
   /** Show inactive resources. */
@@ -20,6 +22,37 @@ public enum Show {
   WITHOUT_NODE,
   /** Show the times and results of recorded operations. */
   TIMING,
-  /** Use the wording of the native commands, which is that of Pacemaker 3 instead of 2.1. */
-  NATIVE
+  /** List an unmanaged clone as active on an offline node, instead of stopped. */
+  OFFLINE_INSTANCES,
+  /** Give each failed action the same XML attributes, and omit unknown times from the text. */
+  UNIFORM_FAILURES,
+  /** Show fail counts that have no history, and the exit code of each failed operation. */
+  ALL_FAILURES,
+  /** Show the descriptions of primitives and bundles in parentheses. */
+  DESCRIPTIONS_IN_PARENTHESES,
+  /** Flag a resource in maintenance as such, instead of as unmanaged. */
+  MAINTENANCE_FLAG,
+  /** Take the disabled flag of a group or clone from its own target role, and show it first. */
+  OWN_DISABLED_FLAG,
+  /** Name exit codes and execution states as Pacemaker 3 does, instead of 2.1. */
+  CURRENT_RESULT_NAMES,
+  /** Omit the banner for {@code stop-all-resources}. */
+  WITHOUT_STOP_BANNER,
+  /** Omit implicitly created resources from the top level. */
+  WITHOUT_INTERNAL;
+
+  /** The options of the native commands, which follow Pacemaker 3 instead of 2.1. */
+  public static final Set<Show> NATIVE =
+      Set.of(
+          INACTIVE,
+          FAILURE_FIELDS,
+          OFFLINE_INSTANCES,
+          UNIFORM_FAILURES,
+          ALL_FAILURES,
+          DESCRIPTIONS_IN_PARENTHESES,
+          MAINTENANCE_FLAG,
+          OWN_DISABLED_FLAG,
+          CURRENT_RESULT_NAMES,
+          WITHOUT_STOP_BANNER,
+          WITHOUT_INTERNAL);
 }

@@ -42,7 +42,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
   static boolean writeBanner(View view, OutlineWriter out) {
     Options options = view.cluster().options();
     boolean maintenance = options.maintenanceMode;
-    if (!maintenance && (!options.stopAllResources || view.shows(Show.NATIVE))) {
+    if (!maintenance && (!options.stopAllResources || view.shows(Show.WITHOUT_STOP_BANNER))) {
       return false;
     }
     out.spacer();

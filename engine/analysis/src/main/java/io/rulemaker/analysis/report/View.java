@@ -31,15 +31,17 @@ public record View(Cluster cluster, Selection selection, Set<Show> options, Unce
 
   /** Creates a view with the options that all native commands use. */
   public static View ofNative(Cluster cluster) {
-    return of(cluster, Show.NATIVE, Show.INACTIVE, Show.PENDING, Show.FAILURE_FIELDS);
+    return new View(cluster, Selection.ALL, Show.NATIVE).with(Show.PENDING);
   }
 
   String exitText(int exitCode) {
-    return shows(Show.NATIVE) ? ExitText.of(exitCode) : ResultText.ofExitCode(exitCode);
+    return shows(Show.CURRENT_RESULT_NAMES)
+        ? ExitText.of(exitCode)
+        : ResultText.ofExitCode(exitCode);
   }
 
   String stateText(int state) {
-    return shows(Show.NATIVE) ? ExitText.ofState(state) : ResultText.ofState(state);
+    return shows(Show.CURRENT_RESULT_NAMES) ? ExitText.ofState(state) : ResultText.ofState(state);
   }
 
   boolean shows(Show option) {
@@ -95,7 +97,7 @@ public record View(Cluster cluster, Selection selection, Set<Show> options, Unce
 
   private boolean isListed(Resource resource) {
     return isInListedState(resource)
-        && !(shows(Show.NATIVE) && resource.config.internal())
+        && !(shows(Show.WITHOUT_INTERNAL) && resource.config.internal())
         && (shows(Show.BY_NODE) || selection.hasNodeOf(resource))
         && selection.namesPartOf(resource);
   }

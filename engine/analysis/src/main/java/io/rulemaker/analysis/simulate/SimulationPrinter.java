@@ -4,6 +4,7 @@ import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.ScoreFormatter;
 import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Selection;
 import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.StatusSections;
 import io.rulemaker.analysis.report.View;
@@ -102,7 +103,7 @@ public class SimulationPrinter implements SimulationListener {
 
   /** Returns the view of a status, without pending operations. */
   protected View view(Cluster cluster) {
-    return View.of(cluster, Show.NATIVE, Show.INACTIVE, Show.FAILURE_FIELDS);
+    return new View(cluster, Selection.ALL, Show.NATIVE);
   }
 
   /** Returns the page for one status. */

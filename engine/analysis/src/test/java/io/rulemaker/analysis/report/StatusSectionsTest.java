@@ -244,7 +244,7 @@ class StatusSectionsTest {
     List<String> lines = new ArrayList<>();
     OutlineWriter out = new OutlineWriter(lines::add);
     out.begin("Status");
-    View view = View.of(cluster(), Show.NATIVE, Show.INACTIVE, Show.FAILURE_FIELDS);
+    View view = new View(cluster(), Selection.ALL, Show.NATIVE);
     StatusSections.write(
         showPending ? view.with(Show.PENDING) : view,
         Page.ofText(out),

@@ -56,7 +56,7 @@ final class WarmUp {
 
   private WarmUp(Function<ClusterSnapshot, Outcome> scheduler, Element cib) {
     this.scheduler = scheduler;
-    var quorum = new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
+    var quorum = QuorumCounter.Settings.majorityOf(Set.copyOf(NODES));
     for (String node : NODES) {
       var settings = new MemberSettings(node, "warm-up", quorum, LossDetection.MAX_MS, node);
       members.put(node, Member.resumed(settings, PolicySet.builtIn(), cib.copy()));

@@ -48,34 +48,34 @@ final class ResourceFacts {
   /** Returns a fact for each node on which the primitive is active. */
   static List<Running> running(Primitive primitive) {
     ResourceRole role = role(primitive, primitive.role());
-    List<String> partOf = ResourceNames.enclosing(primitive);
     return primitive.seen.activeOn.stream()
-        .map(
-            node ->
-                new Running(
-                    primitive.id,
-                    node.name,
-                    role,
-                    primitive.hasFailed(),
-                    false,
-                    false,
-                    partOf,
-                    false))
+        .map(node -> fact(primitive, node, role, Stage.ACTIVE, primitive.hasFailed()))
         .toList();
+  }
+
+  private enum Stage {
+    PLANNED,
+    ACTIVE,
+    LOST
+  }
+
+  private static Running fact(
+      Primitive primitive, Node node, ResourceRole role, Stage stage, boolean failed) {
+    List<String> partOf = ResourceNames.enclosing(primitive);
+    boolean lost = stage == Stage.LOST;
+    boolean planned = stage == Stage.PLANNED;
+    return new Running(
+        primitive.id, node.name, role, failed, lost, planned, partOf, /* implied= */ false);
   }
 
   /** Returns the fact for a primitive that was active on a node when that node was lost. */
   static Running lost(Primitive primitive, Node node, Role role) {
-    List<String> partOf = ResourceNames.enclosing(primitive);
-    return new Running(
-        primitive.id, node.name, role(primitive, role), false, true, false, partOf, false);
+    return fact(primitive, node, role(primitive, role), Stage.LOST, /* failed= */ false);
   }
 
   /** Returns the fact for a primitive that is inactive, but expected to start on a node. */
   static Running starting(Primitive primitive, Node node, boolean failed) {
-    ResourceRole role = role(primitive, Role.STARTED);
-    List<String> partOf = ResourceNames.enclosing(primitive);
-    return new Running(primitive.id, node.name, role, failed, false, true, partOf, false);
+    return fact(primitive, node, role(primitive, Role.STARTED), Stage.PLANNED, failed);
   }
 
   /** Returns the fact for a primitive's assigned node; empty if it will be stopped. */
@@ -86,10 +86,8 @@ final class ResourceFacts {
       return List.of();
     }
     boolean starts = primitive.hasFailed() || !primitive.seen.activeOn.contains(node);
-    List<String> partOf = ResourceNames.enclosing(primitive);
-    return List.of(
-        new Running(
-            primitive.id, node.name, role(primitive, role), false, false, starts, partOf, false));
+    Stage stage = starts ? Stage.PLANNED : Stage.ACTIVE;
+    return List.of(fact(primitive, node, role(primitive, role), stage, /* failed= */ false));
   }
 
   /**

@@ -65,11 +65,18 @@ public final class UserFacts {
   private final ResourceFacts failures;
   private final ConfigurationFacts configuration;
 
-  private UserFacts(Cluster cluster, PolicySet policies, boolean all, boolean observed) {
+  /** Which facts to collect. Only {@code ALL} includes the types that no custom policy matches. */
+  private enum Scope {
+    CONFIGURED,
+    OBSERVED,
+    ALL
+  }
+
+  private UserFacts(Cluster cluster, PolicySet policies, Scope scope) {
     this.policies = policies.user().orElse(null);
-    this.all = all || this.policies == null || this.policies.matchConclusions();
+    this.all = scope == Scope.ALL || this.policies == null || this.policies.matchConclusions();
     this.cluster = cluster;
-    this.observed = observed;
+    this.observed = scope != Scope.CONFIGURED;
     this.lastKnown = new LastKnownLocations(cluster);
     this.interrupted = new InterruptedStops(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
@@ -78,7 +85,7 @@ public final class UserFacts {
 
   /** Returns the facts of a cluster for which only the configuration has been read. */
   public static List<Object> ofConfiguration(Cluster cluster) {
-    return new UserFacts(cluster, cluster.policies, false, false).collect();
+    return new UserFacts(cluster, cluster.policies, Scope.CONFIGURED).collect();
   }
 
   /**
@@ -89,7 +96,7 @@ public final class UserFacts {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
     ConfigurationReader.read(seen);
     StatusReader.readSharedStatus(seen, cluster);
-    return new UserFacts(seen, cluster.policies, false, true).collect();
+    return new UserFacts(seen, cluster.policies, Scope.OBSERVED).collect();
   }
 
   /**
@@ -101,18 +108,18 @@ public final class UserFacts {
     Cluster seen = new Cluster(cib, now, PolicySet.builtIn());
     ConfigurationReader.read(seen);
     StatusReader.read(seen);
-    return new UserFacts(seen, policies, false, true).collect();
+    return new UserFacts(seen, policies, Scope.OBSERVED).collect();
   }
 
   /** Returns the facts of a cluster whose configuration and status have been read. */
   public static List<Object> of(Cluster cluster) {
-    return new UserFacts(cluster, cluster.policies, false, true).collect();
+    return new UserFacts(cluster, cluster.policies, Scope.OBSERVED).collect();
   }
 
   /** Returns all facts of an observed cluster, including those that no policy matches. */
   public static List<Object> all(Cluster cluster) {
     Set<Object> facts =
-        new LinkedHashSet<>(new UserFacts(cluster, cluster.policies, true, true).collect());
+        new LinkedHashSet<>(new UserFacts(cluster, cluster.policies, Scope.ALL).collect());
     facts.addAll(EventFacts.of(cluster, ClusterEvent.TYPES));
     return List.copyOf(facts);
   }
@@ -122,7 +129,7 @@ public final class UserFacts {
    * separately, and must not take a resource that has already stopped for an active one.
    */
   public static List<Object> withoutConstraints(Cluster cluster) {
-    return new UserFacts(cluster, cluster.policies, true, true).collectCommon(false);
+    return new UserFacts(cluster, cluster.policies, Scope.ALL).collectCommon(false);
   }
 
   private List<Object> collect() {

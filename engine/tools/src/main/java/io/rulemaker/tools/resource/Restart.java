@@ -79,7 +79,7 @@ record Restart(Request request) {
         restartOn(resource, node);
       }
     } else {
-      ChangeOptions options = new ChangeOptions(false, true, true, timeoutSeconds(), 0);
+      ChangeOptions options = ChangeOptions.DEFAULT.withForce(true).awaiting(timeoutSeconds());
       request
           .call
           .admin()
