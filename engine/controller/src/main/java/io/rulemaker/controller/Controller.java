@@ -379,7 +379,9 @@ public final class Controller {
     decision = result;
     settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
-    transition = new TransitionRun(ExtraOrderings.addTo(decision.graph()), settings.limits());
+    transition =
+        new TransitionRun(
+            ExtraOrderings.addTo(BlockedStarts.removeFrom(decision.graph())), settings.limits());
     cib.pruneSavedHistories();
     records =
         new OperationHistoryWriter(
