@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -54,13 +56,20 @@ public record PolicySource(String file, String text) {
    * Reads policy files. A directory is expanded to the {@code .drl} files in it, sorted by name. An
    * empty directory is valid, so that an operator can delete the last policy.
    *
-   * @throws PolicyException if a path cannot be read
+   * @throws PolicyException if a path cannot be read, or two files have the same name
    */
   public static List<PolicySource> read(List<Path> paths) throws PolicyException {
     List<PolicySource> sources = new ArrayList<>();
     List<String> problems = new ArrayList<>();
+    Map<Path, Path> byName = new HashMap<>();
     for (Path path : paths) {
       for (Path file : expand(path, problems)) {
+        Path earlier = byName.putIfAbsent(file.getFileName(), file);
+        if (earlier != null) {
+          problems.add(
+              "%s:1: '%s' has the same name, which identifies a policy; rename one file, or specify only one"
+                  .formatted(file, earlier));
+        }
         try {
           sources.add(new PolicySource(file.toString(), Files.readString(file)));
         } catch (IOException e) {

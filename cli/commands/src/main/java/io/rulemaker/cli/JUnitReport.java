@@ -7,6 +7,7 @@ import io.rulemaker.common.OutputFile;
 import io.rulemaker.scenarios.replay.ReplayPrinter;
 import io.rulemaker.scenarios.replay.ReplayResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -41,7 +42,13 @@ final class JUnitReport {
     return test;
   }
 
-  /** Writes the report, unless the file is null. */
+  static Element ofSkipped(String file, String title, String reason) {
+    Element test = of(file, title, List.of());
+    addProblem(test, "skipped", reason);
+    return test;
+  }
+
+  /** Writes the report and creates its directory, unless the file is null. */
   static void write(Path file, String name, List<Element> testCases) {
     if (file == null) {
       return;
@@ -51,7 +58,12 @@ final class JUnitReport {
     suite.set("tests", String.valueOf(testCases.size()));
     suite.set("failures", String.valueOf(suite.descendants("failure").size()));
     suite.set("errors", String.valueOf(suite.descendants("error").size()));
+    suite.set("skipped", String.valueOf(suite.descendants("skipped").size()));
     try {
+      Path directory = file.toAbsolutePath().getParent();
+      if (directory != null && Files.notExists(directory)) {
+        Files.createDirectories(directory);
+      }
       OutputFile.write(file, CibWriter.write(suite));
     } catch (IOException e) {
       throw AdminException.cannotWrite(file, e);

@@ -1,7 +1,9 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.CommandErrorHandling;
@@ -9,6 +11,9 @@ import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.compiler.PolicyCompiler;
+import io.rulemaker.rules.compiler.PolicyCompilers;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -16,6 +21,7 @@ import io.rulemaker.scenarios.policy.PolicyTestFile;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.replay.ReplayResult;
+import io.rulemaker.scenarios.replay.ScenarioInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +31,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +63,7 @@ final class PolicyTestCommand implements Callable<Integer> {
       names = "--run",
       paramLabel = "REGEX",
       description = "Run only the tests whose name, title or file contains a match.")
-  private Pattern filter;
+  private String regex;
 
   @Option(
       names = "--junit",
@@ -74,23 +82,40 @@ final class PolicyTestCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     output.rejectXml();
-    return watch.run(inputs -> new Run(inputs).all());
+    Pattern filter = filter();
+    return watch.run(inputs -> new Run(inputs, filter).all());
+  }
+
+  private Pattern filter() {
+    try {
+      return regex == null ? null : Pattern.compile(regex);
+    } catch (PatternSyntaxException e) {
+      throw INVALID_ARGUMENT.exception(
+          e,
+          "Invalid regular expression '%s' for --run: %s. Escape special characters with a backslash.",
+          regex,
+          e.getDescription());
+    }
   }
 
   /** One run of all tests. An invalid file fails alone. */
   private final class Run implements ReplayListener {
     private final WatchedInputs inputs;
+    private final Pattern filter;
+    private final List<Element> skipped = new ArrayList<>();
     private final List<Element> testCases = new ArrayList<>();
     private final List<FailedTest> failed = new ArrayList<>();
     private final Set<Derivation> rules = new LinkedHashSet<>();
     private final Set<Derivation> covered = new HashSet<>();
     private int exitCode;
 
-    Run(WatchedInputs inputs) {
+    Run(WatchedInputs inputs, Pattern filter) {
+      this.filter = filter;
       this.inputs = inputs;
     }
 
     int all() {
+      compileAll();
       for (Path root : roots) {
         inputs.addValue(() -> ProjectFiles.in(root));
         List<Path> files = ProjectFiles.in(root);
@@ -104,20 +129,58 @@ final class PolicyTestCommand implements Callable<Integer> {
       }
       rules.removeAll(covered);
       for (Derivation rule : rules) {
-        String problem =
-            rule
-                + " is not covered by any test; add a test in which it fires, and no other rule draws the same conclusion";
+        String problem = rule + " is not covered by any test; add a test in which it fires";
         if (failUncovered) {
           add(rule.policy(), rule.rule(), List.of(problem));
         } else {
           output.console.error(problem);
         }
       }
-      JUnitReport.write(junit, "rulemaker policy test", testCases);
+      JUnitReport.write(
+          junit,
+          "rulemaker policy test",
+          Stream.concat(testCases.stream(), skipped.stream()).toList());
       int passed = testCases.size() - failed.size();
       output.progress(passed + " passed, " + failed.size() + " failed");
       output.show(Map.of("passed", passed, "failed", failed, "uncovered", rules));
       return Math.max(exitCode, failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND);
+    }
+
+    /** Fills the cache in one call, because each call of the compiler starts a process. */
+    private void compileAll() {
+      try {
+        PolicyCompilers.current()
+            .compile(
+                roots.stream()
+                    .flatMap(
+                        root ->
+                            ProjectFiles.in(root).stream()
+                                .flatMap(file -> policiesOf(file, root).stream()))
+                    .map(PolicySource::text)
+                    .distinct()
+                    .toList());
+      } catch (PolicyCompiler.Unavailable | AdminException e) {
+        // Ignored: each test tries again, and reports the error.
+      }
+    }
+
+    private List<PolicySource> policiesOf(Path file, Path root) {
+      try {
+        return switch (ProjectFiles.contentOf(file)) {
+          case POLICY ->
+              filter == null || failUncovered ? EffectivePolicies.read(List.of(file)) : List.of();
+          case UNIT_TESTS -> EffectivePolicies.read(ProjectFiles.policiesOf(file, root));
+          case SCENARIO -> {
+            Scenario scenario = ScenarioReader.read(file);
+            yield isSelected(scenario.file(), scenario.title())
+                ? ScenarioInput.sources(scenario)
+                : List.of();
+          }
+          case OTHER_YAML -> List.of();
+        };
+      } catch (ScenarioException | RuntimeException e) {
+        return List.of(); // The error is reported when the file runs.
+      }
     }
 
     private void run(Path file, Path root) {
@@ -126,8 +189,11 @@ final class PolicyTestCommand implements Callable<Integer> {
           case POLICY -> checkPolicy(ProjectFiles.absolute(file));
           case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root));
           case SCENARIO -> runScenario(ScenarioReader.read(file, inputs::add));
-          case OTHER_YAML ->
-              output.console.error("Skipped " + file + ": neither tests nor a scenario");
+          case OTHER_YAML -> {
+            String reason = "neither tests nor a scenario";
+            output.console.error("Skipped " + file + ": " + reason);
+            skipped.add(JUnitReport.ofSkipped(file.toString(), file.toString(), reason));
+          }
         }
       } catch (YamlException | ScenarioException | RuntimeException e) {
         exitCode = Math.max(exitCode, CommandErrorHandling.report(e, output.console));
@@ -154,6 +220,8 @@ final class PolicyTestCommand implements Callable<Integer> {
         if (isSelected(file.toString(), outcome.name())) {
           fired(outcome.concluding());
           add(file.toString(), outcome.name(), outcome.failures());
+        } else {
+          skip(file.toString(), outcome.name());
         }
       }
     }
@@ -163,7 +231,13 @@ final class PolicyTestCommand implements Callable<Integer> {
         ReplayResult result = Replay.run(scenario, this);
         result.warnings().forEach(output.console::warn);
         add(result.file(), result.title(), JUnitReport.failures(result));
+      } else {
+        skip(scenario.file(), scenario.title());
       }
+    }
+
+    private void skip(String file, String name) {
+      skipped.add(JUnitReport.ofSkipped(file, name, "does not match --run"));
     }
 
     @Override

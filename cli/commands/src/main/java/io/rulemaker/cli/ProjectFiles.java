@@ -65,7 +65,13 @@ final class ProjectFiles {
       if (Stream.of("/cluster", "/steps").anyMatch(yaml::has)) {
         return Content.SCENARIO;
       }
-      return Stream.of("/0", "/given", "/expect", "/never").anyMatch(yaml::has)
+      Stream<String> items =
+          Stream.iterate(0, index -> index + 1).map(index -> "/" + index).takeWhile(yaml::has);
+      return Stream.concat(Stream.of(""), items)
+              .anyMatch(
+                  item ->
+                      Stream.of("/given", "/expect", "/never")
+                          .anyMatch(key -> yaml.has(item + key)))
           ? Content.UNIT_TESTS
           : Content.OTHER_YAML;
     } catch (YamlException e) {

@@ -8,6 +8,8 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.compiler.PolicyCompiler;
+import io.rulemaker.rules.compiler.PolicyCompilers;
 import io.rulemaker.scenarios.replay.ScenarioInput;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -18,12 +20,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code policy init} and {@code policy test}, and the replacement of policies by name. */
@@ -147,5 +151,75 @@ class PolicyProjectTest {
 
     assertTrue(run(74, "policy init @").contains("is not a directory"));
     assertFalse(Files.exists(directory.resolve("cordon.drl")));
+  }
+
+  @Test
+  void rejectsTwoPoliciesOfOneName() throws IOException {
+    write("a/home.drl", BAN.formatted("n1"));
+    write("b/home.drl", BAN.formatted("n2"));
+    assertTrue(run(78, "policy check @/a @/b").contains("has the same name"));
+  }
+
+  @Test
+  void reportsUnrelatedFilesAndUnselectedTestsAsSkipped() throws IOException {
+    run(0, "policy init @");
+    write("playbook.yml", "- {name: deploy, hosts: all, tasks: []}");
+    assertTrue(
+        run(0, "policy test --run stays --junit @/new/out.xml @").contains("1 passed, 0 failed"));
+    String report = Files.readString(directory.resolve("new/out.xml"));
+    assertTrue(report.contains("tests=\"4\" failures=\"0\" errors=\"0\" skipped=\"3\""), report);
+  }
+
+  @Test
+  void explainsInvalidFilter() {
+    assertTrue(run(64, "policy test --run ( @").contains("Invalid regular expression '('"));
+  }
+
+  @Test
+  void compilesAllPoliciesInOneCall() throws IOException {
+    for (String node : List.of("n1", "n2")) {
+      write(node + "/home.drl", BAN.formatted(node));
+      write(
+          "project/" + node + ".yaml",
+          """
+          cluster: "node 1: n1\\nnode 2: n2\\nproperty stonith-enabled=false\\nprimitive db Dummy"
+          policies: [../%s]
+          steps: [wait: 1s]
+          """
+              .formatted(node));
+    }
+    PolicyCompiler usual = PolicyCompilers.current();
+    List<Integer> batches = new ArrayList<>();
+    PolicyCompilers.use(
+        texts -> {
+          batches.add(texts.size());
+          return usual.compile(texts);
+        });
+    try {
+      run(0, "policy test @/project");
+    } finally {
+      PolicyCompilers.use(usual);
+    }
+    assertEquals(List.of(2), batches);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      78 | kind == ResourceKind.GROUP, agent == "ocf:heartbeat:Dummy"
+      78 | agent.endsWith(":Dummy"), kind != ResourceKind.PRIMITIVE
+      78 | kind in (ResourceKind.CLONE, ResourceKind.BUNDLE), $a : agent
+      0  | kind != ResourceKind.GROUP, agent == "ocf:heartbeat:Dummy"
+      0  | kind == ResourceKind.GROUP, agent == ""
+      """)
+  void rejectsAgentOfCollectiveResource(int exitCode, String constraints) throws IOException {
+    write(
+        "a.drl",
+        BAN.formatted("n1")
+            .replace("ClusterNode;", "*;")
+            .replace("when", "when ConfiguredResource(" + constraints + ")"));
+    assertEquals(exitCode != 0, run(exitCode, "policy check @/a.drl").contains("always empty"));
   }
 }

@@ -8,6 +8,7 @@ import com.github.javaparser.ast.expr.UnaryExpr;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ConfiguredResource;
+import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.Running;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -52,6 +53,7 @@ final class PatternLint {
     for (int i = 0; i < comparisons.size(); i++) {
       Comparison later = comparisons.get(i);
       lint.checkValues(later);
+      lint.checkAgent(later);
       comparisons.subList(0, i).forEach(earlier -> lint.checkPair(earlier, later));
     }
     lint.checkNegations();
@@ -187,6 +189,33 @@ final class PatternLint {
           field,
           match.type().name());
     }
+  }
+
+  /** Rejects the use of the agent if a comparison rules out primitives. */
+  private void checkAgent(Comparison kind) {
+    if (match.type().raw() != ConfiguredResource.class
+        || !source(kind.left()).equals("kind")
+        || kind.constants() == null) {
+      return;
+    }
+    boolean collective =
+        kind.constants().contains(ResourceKind.PRIMITIVE.name()) ? kind.excludes() : kind.selects();
+    if (collective
+        && (match.bindings().containsValue("agent")
+            || match.tests().stream().anyMatch(PatternLint::needsAgent))) {
+      throw rule.mistake(
+          ParsedPolicy.line(kind.left()),
+          "uses 'agent', which is always empty for a group, clone or bundle; match its primitives with ConfiguredResource( parent == …, agent == … )");
+    }
+  }
+
+  private static boolean needsAgent(Expression test) {
+    Comparison comparison = Comparison.of(test);
+    return !(comparison != null
+            && comparison.selects()
+            && Set.of("").equals(comparison.constants()))
+        && test.findAll(Expression.class).stream()
+            .anyMatch(each -> "agent".equals(Expressions.name(each)));
   }
 
   private void checkWord(String field, String word, int line) {
