@@ -2,7 +2,6 @@ package io.rulemaker.rules;
 
 import io.rulemaker.rules.compiler.BuiltInSources;
 import io.rulemaker.rules.fact.Subject;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,23 +40,20 @@ final class BuiltInRules {
   private record Question(Phase phase, Record shape, Class<?> answer) {}
 
   /**
-   * The conclusions for one query fact, and the rule that derived each conclusion.
+   * The conclusions for one query fact.
    *
-   * @param declared the facts of declared types that overrides derived on the way, with their rules
+   * @param drawn the same conclusions with their rules, and the facts of declared types that
+   *     overrides derived on the way
    */
-  record Answers(
-      List<?> facts, List<Derivation> rules, List<Map.Entry<Object, Derivation>> declared) {
+  record Answers(List<?> facts, Conclusions drawn) {
     Derivation ruleOf(Object fact) {
-      return rules.get(facts.indexOf(fact));
+      return drawn.derivationOf(fact);
     }
 
     static Answers of(Conclusions conclusions, Class<?> type) {
-      List<?> facts = List.copyOf(conclusions.of(type));
-      List<Map.Entry<Object, Derivation>> declared = new ArrayList<>();
-      conclusions.each((fact, rule) -> declared.add(Map.entry(fact, rule)));
-      declared.removeIf(each -> each.getKey() instanceof Record);
-      return new Answers(
-          facts, facts.stream().map(conclusions::derivationOf).toList(), List.copyOf(declared));
+      Conclusions drawn = new Conclusions();
+      drawn.addIf(conclusions, (fact, rule) -> type.isInstance(fact) || !(fact instanceof Record));
+      return new Answers(List.copyOf(drawn.of(type)), drawn);
     }
   }
 
@@ -111,6 +107,11 @@ final class BuiltInRules {
     return new BuiltInRules(bases, overrides);
   }
 
+  /** Returns the facts about the cluster from which an override drew an answer in this decision. */
+  List<Object> matchedFor(Object answer, Derivation rule) {
+    return informed == null ? List.of() : informed.matchedFor(answer, rule);
+  }
+
   boolean isOverridden(Phase phase) {
     return overrides != null && !overrides.changes(phase).isEmpty();
   }
@@ -148,7 +149,7 @@ final class BuiltInRules {
 
   private PolicySession open(Phase phase, BooleanSupplier cancelled, boolean keepMatches) {
     return isOverridden(phase)
-        ? overrides.open(base(phase), cancelled, keepMatches)
+        ? overrides.open(base(phase), cancelled)
         : new PolicySession(base(phase), Derivation::ofBuiltIn, () -> Runnable::run, keepMatches);
   }
 

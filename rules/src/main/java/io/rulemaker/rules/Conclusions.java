@@ -1,7 +1,6 @@
 package io.rulemaker.rules;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The conclusions drawn by the rules of a phase. The order of conclusions of one type is
@@ -17,25 +17,31 @@ import java.util.function.BiPredicate;
  */
 public final class Conclusions {
   private final Map<Class<?>, List<Object>> byType = new LinkedHashMap<>();
-  private final Map<Object, Derivation> derivations = new IdentityHashMap<>();
-  private final Map<Object, List<Object>> matched = new IdentityHashMap<>();
 
-  /**
-   * Adds a conclusion with the rule that derived it.
-   *
-   * @param from the facts that the rule matched; null if justifications are not needed
-   */
-  void add(Object fact, Derivation derivation, List<Object> from) {
-    byType.computeIfAbsent(fact.getClass(), type -> new ArrayList<>()).add(fact);
-    derivations.put(fact, derivation);
-    if (from != null) {
-      matched.put(fact, from);
+  /** For each conclusion, the rules that draw it; never empty. */
+  private final Map<Object, List<Support>> supports = new IdentityHashMap<>();
+
+  /** A rule that draws a conclusion, and the facts that it matched, if they were recorded. */
+  record Support(Derivation rule, List<Object> matched) {}
+
+  /** Adds a conclusion, or another rule that draws it. */
+  void add(Object fact, Support support) {
+    List<Support> known = supports.putIfAbsent(fact, List.of(support));
+    if (known == null) {
+      byType.computeIfAbsent(fact.getClass(), type -> new ArrayList<>()).add(fact);
+    } else if (!rulesOf(fact).contains(support.rule)) {
+      supports.put(fact, Stream.concat(known.stream(), Stream.of(support)).toList());
     }
   }
 
-  /** Adds a conclusion that was drawn in an earlier decision. */
+  /** Adds a conclusion without the facts that its rule matched. */
   public void add(Object fact, Derivation derivation) {
-    add(fact, derivation, null);
+    add(fact, new Support(derivation, List.of()));
+  }
+
+  /** Replaces the rules of a conclusion, if it is present. */
+  void replaceSupports(Object fact, List<Support> current) {
+    supports.replace(fact, current);
   }
 
   /** Removes a conclusion, which is compared by identity. */
@@ -44,8 +50,7 @@ public final class Conclusions {
     if (list != null) {
       list.removeIf(other -> other == fact);
     }
-    derivations.remove(fact);
-    matched.remove(fact);
+    supports.remove(fact);
   }
 
   /** Removes the conclusions that also occur in {@code others}, to avoid counting them twice. */
@@ -61,12 +66,17 @@ public final class Conclusions {
     addIf(other, (fact, rule) -> true);
   }
 
-  /** Adds the conclusions of another run that match a filter. */
+  /** Adds the conclusions of another run with those of their rules that match a filter. */
   public void addIf(Conclusions other, BiPredicate<Object, Derivation> filter) {
-    other.byType.values().stream()
-        .flatMap(Collection::stream)
-        .filter(fact -> filter.test(fact, other.derivations.get(fact)))
-        .forEach(fact -> add(fact, other.derivations.get(fact), other.matched.get(fact)));
+    for (List<Object> facts : other.byType.values()) {
+      for (Object fact : facts) {
+        for (Support support : other.supports.get(fact)) {
+          if (filter.test(fact, support.rule)) {
+            add(fact, support);
+          }
+        }
+      }
+    }
   }
 
   /** Returns the conclusions of exactly this record type, possibly none. */
@@ -77,32 +87,43 @@ public final class Conclusions {
 
   /** Returns the number of conclusions of all types. */
   int size() {
-    return derivations.size();
+    return supports.size();
   }
 
-  /** Passes each conclusion with its rule to a consumer. */
+  /** Passes each conclusion to a consumer, once for each of its rules. */
   public void each(BiConsumer<Object, Derivation> consumer) {
-    derivations.forEach(consumer);
+    supports.forEach((fact, all) -> all.forEach(support -> consumer.accept(fact, support.rule)));
   }
 
   /** Returns the rules that drew at least one conclusion. */
   public Set<Derivation> rules() {
-    return new HashSet<>(derivations.values());
+    Set<Derivation> rules = new HashSet<>();
+    each((fact, rule) -> rules.add(rule));
+    return rules;
   }
 
   /**
-   * Returns the facts from which a conclusion was derived, or an empty list if they were not
+   * Returns the facts from which a rule derived a conclusion, or an empty list if they were not
    * recorded. Conclusions are compared by identity.
    */
-  List<Object> matchedFor(Object fact) {
-    return matched.getOrDefault(fact, List.of());
+  List<Object> matchedFor(Object fact, Derivation rule) {
+    return supports.getOrDefault(fact, List.of()).stream()
+        .filter(support -> support.rule.equals(rule))
+        .flatMap(support -> support.matched.stream())
+        .toList();
+  }
+
+  /** Returns all rules that draw a conclusion, which is compared by identity. */
+  public List<Derivation> rulesOf(Object fact) {
+    return supports.getOrDefault(fact, List.of()).stream().map(Support::rule).toList();
   }
 
   /**
-   * Returns the rule that derived a conclusion, or null if the conclusion is unknown. Conclusions
-   * are compared by identity.
+   * Returns the first rule that draws a conclusion, or null if the conclusion is unknown.
+   * Conclusions are compared by identity.
    */
   public Derivation derivationOf(Object fact) {
-    return derivations.get(fact);
+    List<Support> all = supports.get(fact);
+    return all == null ? null : all.get(0).rule;
   }
 }

@@ -59,6 +59,13 @@ final class InformedRules {
         List.of(phase, question, answer), key -> evaluate(phase, question, answer, open));
   }
 
+  List<Object> matchedFor(Object answer, Derivation rule) {
+    return answers.values().stream()
+        .flatMap(each -> each.drawn().matchedFor(answer, rule).stream())
+        .filter(fact -> Vocabulary.FACTS.contains(fact.getClass()))
+        .toList();
+  }
+
   private BuiltInRules.Answers evaluate(
       Phase phase, List<Object> question, Class<?> answer, Supplier<PolicySession> open) {
     PolicySession session = sessions.computeIfAbsent(phase, each -> inform(each, open.get()));

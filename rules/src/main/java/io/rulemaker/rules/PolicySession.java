@@ -9,7 +9,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,11 +16,8 @@ import org.drools.core.time.TimerService;
 import org.kie.api.KieBase;
 import org.kie.api.KieServices;
 import org.kie.api.definition.rule.Rule;
-import org.kie.api.event.rule.BeforeMatchFiredEvent;
-import org.kie.api.event.rule.DefaultAgendaEventListener;
-import org.kie.api.event.rule.DefaultRuleRuntimeEventListener;
-import org.kie.api.event.rule.ObjectDeletedEvent;
-import org.kie.api.event.rule.ObjectInsertedEvent;
+import org.kie.api.event.rule.AgendaEventListener;
+import org.kie.api.event.rule.RuleRuntimeEventListener;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.KieSessionConfiguration;
 import org.kie.api.runtime.conf.ClockTypeOption;
@@ -48,7 +44,7 @@ public final class PolicySession implements AutoCloseable {
   private final Cleaner.Cleanable disposal;
   private final Supplier<Consumer<Runnable>> newLimits;
   private Consumer<Runnable> limits;
-  private final Conclusions conclusions = new Conclusions();
+  private final ConclusionMirror mirror;
   private final Map<Object, FactHandle> handles = new IdentityHashMap<>();
 
   /** The time of the latest event in the session, in ms since 1970. */
@@ -59,7 +55,8 @@ public final class PolicySession implements AutoCloseable {
    *
    * @param limits supplies, for each decision, a runner that executes the rules within an
    *     evaluation budget
-   * @param keepMatches whether to keep the facts from which conclusions are drawn
+   * @param keepMatches whether to keep all rules of each conclusion, and the facts that they
+   *     matched
    */
   PolicySession(
       KieBase base,
@@ -70,39 +67,10 @@ public final class PolicySession implements AutoCloseable {
     this.newLimits = limits;
     this.limits = limits.get();
     this.disposal = CLEANER.register(this, session::dispose);
-    mirrorConclusions(session, conclusions, derivations, keepMatches);
-  }
-
-  /** This method is static so that the listeners do not keep the enclosing object reachable. */
-  private static void mirrorConclusions(
-      KieSession session,
-      Conclusions conclusions,
-      Function<Rule, Derivation> derivations,
-      boolean keepMatches) {
-    AtomicReference<List<Object>> matched = new AtomicReference<>();
-    session.addEventListener(
-        new DefaultRuleRuntimeEventListener() {
-          @Override
-          public void objectInserted(ObjectInsertedEvent event) {
-            if (event.getRule() != null) {
-              conclusions.add(event.getObject(), derivations.apply(event.getRule()), matched.get());
-            }
-          }
-
-          @Override
-          public void objectDeleted(ObjectDeletedEvent event) {
-            conclusions.remove(event.getOldObject());
-          }
-        });
+    this.mirror = new ConclusionMirror(derivations);
+    session.addEventListener((RuleRuntimeEventListener) mirror);
     if (keepMatches) {
-      session.addEventListener(
-          new DefaultAgendaEventListener() {
-            @Override
-            public void beforeMatchFired(BeforeMatchFiredEvent event) {
-              matched.set(
-                  event.getMatch().getObjects().stream().filter(Record.class::isInstance).toList());
-            }
-          });
+      session.addEventListener((AgendaEventListener) mirror);
     }
   }
 
@@ -141,6 +109,7 @@ public final class PolicySession implements AutoCloseable {
             latestEventMs = event.timestamp();
           }
           session.fireAllRules();
+          mirror.update();
         });
     Reference.reachabilityFence(this);
   }
@@ -186,7 +155,7 @@ public final class PolicySession implements AutoCloseable {
 
   /** Returns a live view of the conclusions drawn from the current facts. */
   public Conclusions conclusions() {
-    return conclusions;
+    return mirror.conclusions;
   }
 
   @Override

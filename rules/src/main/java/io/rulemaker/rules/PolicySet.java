@@ -233,25 +233,21 @@ public final class PolicySet {
   }
 
   /**
-   * Returns the justification of a conclusion, or empty if no rule drew it.
+   * Returns why a rule drew a conclusion, or empty if its policy is not active.
    *
    * @param conclusions the result of an evaluation of these policies
    * @param conclusion one of these conclusions, compared by identity
    * @param facts supplies the facts that explain {@code not} conditions; null to omit those
    */
   public Optional<Justification> justify(
-      Conclusions conclusions, Object conclusion, Supplier<List<Object>> facts) {
-    Derivation rule = conclusions.derivationOf(conclusion);
-    if (rule == null) {
-      return Optional.empty();
-    }
+      Conclusions conclusions, Object conclusion, Derivation rule, Supplier<List<Object>> facts) {
+    List<Object> recorded = conclusions.matchedFor(conclusion, rule);
+    List<Object> matched = recorded.isEmpty() ? builtIn.matchedFor(conclusion, rule) : recorded;
     return Stream.concat(
             user == null ? Stream.empty() : user.sources().stream(), BuiltInTexts.sources())
         .filter(source -> BuiltInTexts.has(source, rule))
         .findFirst()
-        .map(
-            source ->
-                Justification.of(rule.rule(), source, conclusions.matchedFor(conclusion), facts));
+        .map(source -> Justification.of(rule.rule(), source, matched, facts));
   }
 
   /**
@@ -312,8 +308,16 @@ public final class PolicySet {
     BuiltInRules.Answers answers = builtIn.ask(phase, shape, answer, cancelled);
     List<?> facts = builtIn.isOverridden(phase) ? safest(shape, answers) : answers.facts();
     if (listener != null) {
-      facts.forEach(fact -> listener.accept(fact, answers.ruleOf(fact)));
-      answers.declared().forEach(each -> listener.accept(each.getKey(), each.getValue()));
+      facts.forEach(
+          fact -> answers.drawn().rulesOf(fact).forEach(rule -> listener.accept(fact, rule)));
+      answers
+          .drawn()
+          .each(
+              (fact, rule) -> {
+                if (!(fact instanceof Record)) {
+                  listener.accept(fact, rule);
+                }
+              });
     }
     return (List<T>) facts;
   }
@@ -343,7 +347,8 @@ public final class PolicySet {
   public <T> T askOne(Phase phase, Record shape, Class<T> answer) {
     List<T> all = ask(phase, shape, answer);
     if (all.size() > 1) {
-      List<Derivation> rules = builtIn.ask(phase, shape, answer, cancelled).rules();
+      List<Derivation> rules =
+          all.stream().map(builtIn.ask(phase, shape, answer, cancelled)::ruleOf).toList();
       String problem =
           "rules reach conflicting conclusions for " + shape + ": " + all + ", by " + rules;
       throw failure(phase, shape, problem, builtIn);

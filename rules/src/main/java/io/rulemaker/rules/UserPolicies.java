@@ -126,21 +126,19 @@ public final class UserPolicies {
    * @param cancelled returns true once the result is no longer needed
    */
   PolicySession open(BooleanSupplier cancelled) {
-    return open(base(), cancelled, true);
+    return open(base(), cancelled);
   }
 
   /**
    * Opens a session on a knowledge base that contains rules of these policies, such as overrides of
    * built-in rules.
-   *
-   * @param keepMatches whether to keep the facts from which conclusions are drawn
    */
-  PolicySession open(KieBase knowledge, BooleanSupplier cancelled, boolean keepMatches) {
+  PolicySession open(KieBase knowledge, BooleanSupplier cancelled) {
     return new PolicySession(
         knowledge,
         UserPolicies::derivation,
         () -> limits(new EvaluationBudget(cancelled)),
-        keepMatches);
+        /* keepMatches= */ true);
   }
 
   private static Consumer<Runnable> limits(EvaluationBudget budget) {

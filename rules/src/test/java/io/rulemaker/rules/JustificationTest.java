@@ -30,7 +30,12 @@ class JustificationTest {
                 "place/stickiness.drl",
                 List.of("resource web is managed and has stickiness 7", "web runs on n1"),
                 List.of("web runs on n1"))),
-        PolicySet.builtIn().justify(conclusions, conclusions.of(Stickiness.class).get(0), null));
+        PolicySet.builtIn()
+            .justify(
+                conclusions,
+                conclusions.of(Stickiness.class).get(0),
+                conclusions.derivationOf(conclusions.of(Stickiness.class).get(0)),
+                null));
   }
 
   @Test
@@ -51,6 +56,10 @@ class JustificationTest {
         Optional.of(
             new Justification(
                 "follows", "mine.drl", List.of("web runs on n1"), List.of("web runs on n1"))),
-        policies.justify(conclusions, conclusions.of(LocationScore.class).get(0), null));
+        policies.justify(
+            conclusions,
+            conclusions.of(LocationScore.class).get(0),
+            conclusions.derivationOf(conclusions.of(LocationScore.class).get(0)),
+            null));
   }
 }

@@ -1,7 +1,9 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.report.Cause;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
@@ -74,8 +76,8 @@ public final class ReplayPrinter implements ReplayListener {
     // An outage is printed only when its cause is new, and no action has the same cause.
     Set<String> known = new HashSet<>(outages);
     List<Cause> why =
-        all.stream().filter(each -> known.add(each.sentence()) || !each.down()).toList();
-    outages = all.stream().filter(Cause::down).map(Cause::sentence).toList();
+        all.stream().filter(each -> known.add(identity(each)) || !each.down()).toList();
+    outages = all.stream().filter(Cause::down).map(ReplayPrinter::identity).toList();
     decisions++;
     boolean idle = why.isEmpty() && decided.actions() == 0;
     String where = partition.isEmpty() ? "" : "in " + partition + ", ";
@@ -92,6 +94,12 @@ public final class ReplayPrinter implements ReplayListener {
       String line = pad(reason.subject(), subjects) + "  " + pad(reason.what(), whats);
       continuation(reason.because().isEmpty() ? line : line + "  " + reason.because());
     }
+  }
+
+  /** Identifies a cause regardless of the clone instance, and of the order of its factors. */
+  private static String identity(Cause cause) {
+    return InstanceIds.stripInstanceNumber(cause.subject())
+        + cause.origin().stream().map(Factor::text).sorted().toList();
   }
 
   @Override

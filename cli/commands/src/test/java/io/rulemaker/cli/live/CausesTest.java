@@ -36,6 +36,8 @@ class CausesTest extends LiveConnectionTest {
     not NodeAttribute( node == $n, name == "certified", value == "yes" )
     """;
 
+  private static final String ON_N1 = "NodeAttribute( name == \"certified\", value == \"true\" )";
+
   @TempDir Path files;
 
   private String policy(String conditions, String conclusion) throws IOException {
@@ -48,6 +50,14 @@ class CausesTest extends LiveConnectionTest {
     rule "mine" when %s then insertLogical( new %s ); end
     """
             .formatted(conditions, conclusion));
+  }
+
+  private void addRule(String conditions, String conclusion) throws IOException {
+    write(
+        "site.drl",
+        Files.readString(files.resolve("site.drl"))
+            + "rule \"other\" when %s then insertLogical( new %s ); end"
+                .formatted(conditions, conclusion));
   }
 
   private String write(String name, String text) throws IOException {
@@ -135,5 +145,184 @@ class CausesTest extends LiveConnectionTest {
     String policy = policy(UNCERTIFIED, "NodeBan(\"app\", $n, \"\")");
     assertEquals(1, run("survive", "-x", write("cluster.crm", CLUSTER), "--policy", policy));
     assertTrue(output.contains("cannot run on n1, n3: it is banned by rule \"mine\""), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    NodeBan("app", "n3", "")                  | standby: [n1, n2]   | app
+    LocationScore("app", "n3", 5, "")         | standby: n1         | app
+    ColocationPreference("web", "app", 1000000, "") | stop: app     | web
+    OnFailDemand("app", "monitor", "block")   | service-fails: app  | app
+    OnFailDemand("app", "monitor", "stop")    | service-fails: app  | app
+    FailureLimit("app", 1)                    | service-fails: app  | app
+    FencingHold("n1")                         | node-lost: n1       | app
+    QuorumDemand("stop")                      | node-lost: [n2, n3] | app
+    """)
+  void namesEveryRuleOfConclusionWithItsValues(String conclusion, String step, String subject)
+      throws IOException {
+    policy(ON_N1, conclusion);
+    addRule(ON_N1.replace("true", "yes"), conclusion);
+    String cause = replay("location home app 100: n1", step, subject);
+    assertTrue(cause.matches("(?s).*\"mine\"[^;]*n1 has certified=true.*"), output);
+    assertTrue(cause.matches("(?s).*\"other\"[^;]*n2 has certified=yes.*"), output);
+    assertFalse(output.contains("constraint rule"), output);
+    ok("policy", "test", "--fail-uncovered", files.toString());
+  }
+
+  @Test
+  void omitsRuleThatNoLongerDrawsSharedConclusion() throws IOException {
+    policy(ON_N1, "NodeBan(\"app\", \"n3\", \"\")");
+    addRule("Quorum()", "NodeBan(\"app\", \"n3\", \"\")");
+    String cause =
+        replay(
+            "",
+            "node-attribute: {node: n1, name: certified, value: x}}, {standby: [n1, n2]",
+            "app");
+    assertTrue(cause.contains("\"other\"") && !cause.contains("\"mine\""), output);
+  }
+
+  @Test
+  void countsScoreOnceIfOnlyOneOfItsRulesDependsOnPlacement() throws IOException {
+    policy("Running( resource == \"web\" )", "LocationScore(\"app\", \"n3\", 60, \"\")");
+    addRule("Quorum()", "LocationScore(\"app\", \"n3\", 60, \"\")");
+    replay("location home app 100: n1", "wait: 1s, expect: {running: {app: n1}}", "app");
+  }
+
+  @Test
+  void evictionNamesRuleThatSizesOtherResource() throws IOException {
+    policy("NodeAttribute( name == \"grow\" )", "CapacityDemand(\"big\", \"memory\", 16)");
+    String cause =
+        replay(
+            """
+        node 4: n4 utilization memory=16
+        primitive big Dummy meta priority=9
+        primitive small Dummy utilization memory=4
+        property placement-strategy=utilization
+        """,
+            "attribute: {node: n1, name: grow, value: 1}",
+            "small");
+    assertTrue(cause.contains("used by big; decided by rule \"mine\""), output);
+  }
+
+  @Test
+  void showsBothScoresOfRuleThatScoresBothNodes() throws IOException {
+    policy(
+        "NodeAttribute( $n : node, name == \"certified\", $v : value )",
+        "LocationScore(\"app\", $n, $v.length(), \"\")");
+    String cause = replay("", "attribute: {node: n2, name: certified, value: always}", "app");
+    assertTrue(cause.contains("prefers n2 (+6 against +4 on n1"), output);
+    assertTrue(cause.contains("(n2 has certified=always, n1 has certified=true)"), output);
+  }
+
+  @Test
+  void namesTieBreakerAgainstAnyNode() throws IOException {
+    policy(ON_N1, "LocationScore(\"app\", \"n3\", 5, \"\")");
+    String cause =
+        replay("location l power 9: n3", "attribute: {node: n1, name: certified, value: x}", "app");
+    assertTrue(
+        cause.contains("tied with n3 at score 0, and has fewer resources assigned; no stickiness"),
+        output);
+  }
+
+  @Test
+  void namesRuleThatOptsIn() throws IOException {
+    policy("NodeAttribute( $n : node, name == \"open\" )", "LocationScore(\"app\", $n, 0, \"\")");
+    String cause =
+        replay(
+            "property symmetric-cluster=false",
+            "attribute: {node: n1, name: open, value: 1}",
+            "app");
+    assertTrue(
+        cause.contains("is allowed on n1 by rule \"mine\"")
+            && cause.contains("cannot run on n2, n3"),
+        output);
+  }
+
+  @Test
+  void doesNotRepeatCauseOfStoppedInstances() throws IOException {
+    policy("NodeAttribute( name == \"closed\" )", "NodeBan(\"apps\", \"\", \"\")");
+    assertEquals(
+        "",
+        replay(
+            "clone apps app\nlocation l apps -inf: n1",
+            "attribute: {node: n1, name: closed, value: 1}",
+            "app"));
+  }
+
+  @Test
+  void reportsFatalErrorOnce() throws IOException {
+    policy("Quorum()", "FailureLimit(\"app\", 9)");
+    String cause =
+        replay(
+            "",
+            "operation-fails: {resource: app, operation: start, rc: 6}, service-fails: app",
+            "app");
+    assertEquals(2, cause.split("cannot run on", -1).length, cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "order p z last", "colocation d inf: last z"})
+  void blockedStartIsNoDependencyCycle(String constraint) throws IOException {
+    policy("NodeAttribute( name == \"closed\" )", "NodeBan(\"app\", \"\", \"\")");
+    replay(
+        """
+        primitive z Dummy op monitor interval=10s
+        primitive last Dummy op monitor interval=10s
+        order o app web
+        colocation c inf: z web
+        property policy-stop-limit=100%
+        """
+            + constraint,
+        "attribute: {node: n1, name: closed, value: 1}}, {standby: n1",
+        "z");
+    assertFalse(output.contains("cycle") || output.contains("incomplete"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    site                          | ''                                      | FencingDemand($n, "hot")
+    io.rulemaker.policies.place   | ''                                      | FencingDemand($n, "hot")
+    io.rulemaker.policies.observe | ClusterNodeState() Subject(node == $n)  | FenceReason("hot")
+    io.rulemaker.policies.fence   | NodeCondition() Subject(node == $n)     | NodeFate(NodeFate.Fate.FENCE)
+    """)
+  void noPolicyFencesNodeThatIsAlreadyDown(String name, String condition, String conclusion)
+      throws IOException {
+    write(
+        "site.drl",
+        """
+        package %s;
+        import io.rulemaker.rules.demand.*;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.fence.*;
+        import io.rulemaker.rules.observe.*;
+        rule "mine" @EndangersData when NodeAttribute( $n : node, name == "hot" ) %s
+        then insertLogical( new %s ); end
+        """
+            .formatted(name, condition, conclusion));
+    String fencings =
+        replay("", "node-attribute: {node: n3, name: hot, value: 1}}, {standby: n2", "n3");
+    assertEquals(1, fencings.lines().count(), fencings);
+  }
+
+  @Test
+  void showsValuesOfOverride() throws IOException {
+    write(
+        "site.drl",
+        """
+        package io.rulemaker.policies.observe;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.observe.*;
+        rule "a failed resource is restarted"
+        when OnFailSetting( onFail == "", task != "stop", !launched, !connectionLost ) %s
+        then insertLogical( new FailureReaction( "stop" ) ); end
+        """
+            .formatted(ON_N1));
+    assertTrue(replay("", "service-fails: app", "app").contains("(n1 has certified=true)"), output);
   }
 }

@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.Factor;
 import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.place.NodeBan;
@@ -16,14 +17,14 @@ import io.rulemaker.scheduler.model.FailureAttributes.Failures;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.RuleSource;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Explains why a resource has a score of -INFINITY on a node. */
@@ -31,33 +32,32 @@ record BanExplainer(Cluster cluster) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
   /**
-   * Explains one ban.
+   * Explains one ban, with a factor for each rule that concludes it.
    *
    * @param source the origin of the ban: a constraint, a policy, or a name such as {@code
    *     __fail_limit__}
    */
-  Factor factor(Resource resource, Node node, String source) {
+  List<Factor> factors(Resource resource, Node node, String source) {
     return new FiredRules(cluster)
-        .factor(resource, node, source, -Score.INFINITY, sentence(resource, node, source));
+        .factors(resource, node, source, -Score.INFINITY, each -> sentence(resource, node, each));
   }
 
   private String sentence(Resource resource, Node node, String source) {
     String hint = hint(resource, source);
-    if (source.endsWith(NodeBan.FAIL_LIMIT)) {
-      return failures(resource, node)
-          + (ScoreSources.isRule(source) ? ", by " + ScoreSources.name(source) : "");
+    RuleSource custom = cluster.ruleSources.get(source);
+    if (NodeBan.FAIL_LIMIT.equals(custom == null ? source : custom.reason())) {
+      return failures(resource, node) + (custom == null ? "" : ", by " + custom.rule());
     }
-    if (ScoreSources.isRule(source)) {
+    if (custom != null) {
       return "it is banned by " + source;
     }
     if (source.equals(ScoreSources.NO_CAPACITY)) {
-      return describeMissingCapacity(resource, node);
+      return new CapacityShortage(cluster, resource, node).describe();
     }
-    String meaning = ScoreSources.meaning(source);
+
     if (ScoreSources.isInternal(source)) {
-      return (meaning.matches("(its|the|no|another) .*") ? "" : resource.id + " ")
-          + meaning
-          + lastFailure(resource, node)
+      return ScoreSources.sentence(source, resource.id)
+          + lastFailure(resource, ScoreSources.FAILURES_EVERYWHERE.contains(source) ? null : node)
           + hint;
     }
     FiredRules rules = new FiredRules(cluster);
@@ -90,30 +90,36 @@ record BanExplainer(Cluster cluster) {
     if (failures.count() == 0) {
       return resource.id + " reached its migration-threshold on this node";
     }
-    String count =
-        failures.count()
-            + ", threshold "
-            + cluster.policyThresholds.getOrDefault(failed, failed.config.migrationThreshold());
-    if (failures.count() >= Score.INFINITY) {
-      boolean fatal =
-          cluster.options().startFailureIsFatal
-              && !lastFailure(failed, node).startsWith("; its stop");
-      count = "INFINITY" + (fatal ? ", because start-failure-is-fatal=true" : "");
+    String details = lastFailure(failed, node) + expiry(failed, failures);
+    if (failures.count() >= Score.INFINITY
+        && cluster.options().startFailureIsFatal
+        && lastFailedOperation(failed, node)
+            .filter(entry -> Task.of(entry.get("operation", "")) == Task.START)
+            .isPresent()) {
+      return "%s reached its migration-threshold on this node (with start-failure-is-fatal=true, one failed start counts as having failed too often)%s"
+          .formatted(failed.id, details);
     }
-    return "%s reached its migration-threshold on this node (fail count %s): it failed too often%s%s"
-        .formatted(failed.id, count, lastFailure(failed, node), expiry(failed, failures));
+    return "%s reached its migration-threshold on this node (fail count %s, threshold %s)%s"
+        .formatted(
+            failed.id,
+            Score.text(failures.count()),
+            Score.text(
+                cluster.policyThresholds.getOrDefault(failed, failed.config.migrationThreshold())),
+            details);
   }
 
-  /** Describes a failed operation of a resource on a node, prefixed with "; "; empty if none. */
+  /** Describes a failed operation on a node (null for any), prefixed with "; "; empty if none. */
   String lastFailure(Resource resource, Node node) {
+    return lastFailedOperation(resource, node).map(BanExplainer::describeFailure).orElse("");
+  }
+
+  private Optional<Element> lastFailedOperation(Resource resource, Node node) {
     String id = InstanceIds.stripInstanceNumber(resource.id);
     return cluster.failedOperations.stream()
-        .filter(failed -> failed.node().equals(node.name))
+        .filter(failed -> node == null || failed.node().equals(node.name))
         .map(FailedOperationEntry::xml)
         .filter(entry -> id.equals(InstanceIds.stripInstanceNumber(entry.parent().id())))
-        .reduce((first, last) -> last)
-        .map(BanExplainer::describeFailure)
-        .orElse("");
+        .reduce((first, last) -> last);
   }
 
   private static String describeFailure(Element entry) {
@@ -138,24 +144,10 @@ record BanExplainer(Cluster cluster) {
         + " (failure-timeout)";
   }
 
-  /** Describes the utilization that the resource requires and the node lacks. */
-  private static String describeMissingCapacity(Resource resource, Node node) {
-    for (Map.Entry<String, Integer> need :
-        new TreeMap<>(resource.config.utilization()).entrySet()) {
-      int free = node.remaining.getOrDefault(need.getKey(), 0);
-      if (need.getValue() > free) {
-        return "%s requires %s=%s, but %s has only %s available (utilization)"
-            .formatted(resource.id, need.getKey(), need.getValue(), node.name, Math.max(0, free));
-      }
-    }
-    return "%s has insufficient capacity for %s and its colocated resources"
-        .formatted(node.name, resource.id);
-  }
-
   /** Returns the hint for a ban source, with the ticket names if a ticket caused the ban. */
   String hint(Resource resource, String source) {
     String hint = ScoreSources.hint(source);
-    return hint.endsWith(" the ticket") ? hint + " " + tickets(resource) : hint;
+    return ScoreSources.TICKETS.containsKey(source) ? hint + " " + tickets(resource) : hint;
   }
 
   /** Lists the tickets named in the constraints of a resource or of its ancestors. */

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.Factor.Impact;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Selects the factors that make up the {@link Cause} of an action, a placement or an outage. */
 final class CauseFinder {
@@ -70,7 +72,7 @@ final class CauseFinder {
       } else if (target.stream().allMatch(each -> each.score() < 0)) {
         // A penalty on the old node does not select among the others.
         whyChosen(resource, from).stream()
-            .filter(each -> each.impact() != Impact.OTHER)
+            .filter(each -> each.impact() != Impact.OTHER && each.impact() != Impact.BLOCKS)
             .forEach(target::add);
       }
     }
@@ -78,12 +80,7 @@ final class CauseFinder {
         && from != null
         && from.online()
         && origin.stream().noneMatch(each -> each.type() == Type.FAILURE)) {
-      origin.add(
-          0,
-          Factor.of(
-              Type.FAILURE,
-              resource.id,
-              "failed on " + from.name + new BanExplainer(cluster).lastFailure(resource, from)));
+      origin.add(0, failure(resource, from));
       origin.addAll(inPlace ? rules.reactions(resource, "restart.*|demote") : List.of());
     }
     boolean wasPromoted = inPlace && row.role() == Role.PROMOTED;
@@ -110,7 +107,14 @@ final class CauseFinder {
         target);
   }
 
-  /** Returns the cause of the placement of a resource , regardless of its actions. */
+  private Factor failure(Resource resource, Node node) {
+    return Factor.of(
+        Type.FAILURE,
+        resource.id,
+        "failed on " + node.name + new BanExplainer(cluster).lastFailure(resource, node));
+  }
+
+  /** Returns the cause of the placement of a resource, regardless of its actions. */
   Cause ofPlacement(Resource resource) {
     if (!runs(resource)) {
       return cause(
@@ -128,7 +132,8 @@ final class CauseFinder {
     if (instances.isEmpty() || instances.stream().anyMatch(this::runs) != promoted) {
       return Optional.empty();
     }
-    Primitive first = instances.get(0).primitives().get(0);
+    List<Resource> failed = instances.stream().filter(this::staysFailed).toList();
+    Primitive first = (failed.isEmpty() ? instances : failed).get(0).primitives().get(0);
     List<Factor> origin = new ArrayList<>();
     if (!promoted) {
       origin.addAll(whyStopped(first, lastNode(first)));
@@ -136,8 +141,9 @@ final class CauseFinder {
         .noneMatch(
             each ->
                 each.nextRole() == Role.PROMOTED
+                    && !staysFailed(each)
                     && outcome.of(each).get(each.placement.assigned()) == Role.PROMOTED)) {
-      origin.addAll(whyPrimaryLeft(first));
+      origin.addAll(failed.isEmpty() ? whyPrimaryLeft(first) : whyStopped(first, lastNode(first)));
       origin.addAll(obstacles.whyPromotedNowhere(first));
     }
     return origin.isEmpty()
@@ -153,8 +159,18 @@ final class CauseFinder {
 
   /** Returns whether a resource runs on a reachable node after the transition. */
   private boolean runs(Resource resource) {
-    return outcome.of(resource).keySet().stream()
-        .anyMatch(node -> node.online() && PlacementText.assigned(resource).contains(node));
+    return !staysFailed(resource)
+        && outcome.of(resource).keySet().stream()
+            .anyMatch(node -> node.online() && PlacementText.assigned(resource).contains(node));
+  }
+
+  /** Returns whether a resource has failed, and the transition neither stops nor recovers it. */
+  private boolean staysFailed(Resource resource) {
+    return resource instanceof Primitive
+        && resource.hasFailed()
+        && outcome.of(resource).keySet().stream().anyMatch(Node::online)
+        && Stream.of(Task.START, Task.DEMOTE)
+            .allMatch(task -> outcome.executed(resource, task).findAny().isEmpty());
   }
 
   /** Returns the node on which a resource runs or last ran; null if it is unknown. */
@@ -178,6 +194,14 @@ final class CauseFinder {
   }
 
   private List<Factor> whyStopped(Resource resource, Node from) {
+    List<Factor> factors = new ArrayList<>(whyNotStarted(resource, from));
+    if (from != null && staysFailed(resource)) {
+      factors.add(0, failure(resource, from));
+    }
+    return factors;
+  }
+
+  private List<Factor> whyNotStarted(Resource resource, Node from) {
     if (!ConditionExplainer.obstacles(cluster, resource).isEmpty()) {
       List<Factor> conditions = obstacles.conditions(resource);
       if (resource.isManaged() && resource.placement.assigned() != null) {
@@ -191,7 +215,7 @@ final class CauseFinder {
     if (assigned != null || from == null || clone == null || !runs(clone)) {
       factors.addAll(obstacles.everywhere(resource));
     }
-    factors.removeIf(each -> each.type() == Type.TIE && each.impact() == Impact.OTHER);
+    factors.removeIf(each -> each.type() == Type.TIE);
     if (factors.isEmpty()) {
       cluster.nodes.stream()
           .filter(node -> node.unclean() && !outcome.fences(node))
@@ -230,6 +254,12 @@ final class CauseFinder {
       return List.of(Factor.of(Type.CONDITION, resource.id, text.formatted(choice.node().name)));
     }
     List<Factor> factors = new ArrayList<>(obstacles.of(resource, rivals.get(0)));
+    if (!resource.placement.allowed().contains(rivals.get(0))) {
+      factors.addAll(0, whyAllowed(resource, choice.node()));
+      rivals.stream()
+          .filter(Node::available)
+          .forEach(node -> factors.addAll(obstacles.of(resource, node)));
+    }
     if (cluster.policies.user().isPresent()) {
       rivals.stream()
           .skip(1)
@@ -243,6 +273,28 @@ final class CauseFinder {
           .forEach(factors::add);
     }
     return factors;
+  }
+
+  /** Returns the constraints and rules that allow a resource on a node of an opt-in cluster. */
+  private List<Factor> whyAllowed(Resource resource, Node node) {
+    FiredRules fired = new FiredRules(cluster);
+    return recording.of(resource, Reason.Contribution.class).stream()
+        .filter(
+            each ->
+                each.node() == node
+                    && (fired.isRule(each.source()) || fired.isConstraint(each.source())))
+        .flatMap(
+            each ->
+                fired
+                    .factors(
+                        resource,
+                        node,
+                        each.source(),
+                        each.score(),
+                        source -> "is allowed on %s by %s".formatted(node.name, fired.cite(source)))
+                    .stream())
+        .map(each -> Clauses.withValues(each).withImpact(Impact.RANKS))
+        .toList();
   }
 
   /** Returns whether a banned node would otherwise score at least as high as the chosen one. */

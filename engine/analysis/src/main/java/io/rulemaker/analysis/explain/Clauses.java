@@ -5,6 +5,7 @@ import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.Factor.Impact;
 import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,24 @@ final class Clauses {
    */
   static List<Factor> about(Resource subject, List<Factor> factors) {
     Map<String, Factor> merged = new LinkedHashMap<>();
-    factors.forEach(
-        each ->
-            merged.merge(
-                each.text(), each, (first, next) -> first.with(next.nodes(), next.values())));
+    // Keep the order of the clauses, but sort the nodes within each.
+    factors.forEach(each -> merged.put(each.text(), null));
+    factors.stream()
+        .sorted(Comparator.comparing(each -> each.nodes().toString()))
+        .forEach(
+            each ->
+                merged.merge(
+                    each.text(), each, (first, next) -> first.with(next.nodes(), next.values())));
     return merged.values().stream().map(each -> each.withText(clause(subject, each))).toList();
+  }
+
+  /** Returns whether the clause of a factor begins with a verb. */
+  static boolean omitsSubject(Factor factor) {
+    return factor.impact() == Impact.RANKS
+        || (factor.impact() != Impact.OTHER
+            && factor.impact() != Impact.BLOCKS
+            && !factor.resource().isEmpty()
+            && !factor.nodes().isEmpty());
   }
 
   private static String clause(Resource subject, Factor factor) {
@@ -39,20 +53,23 @@ final class Clauses {
     if (factor.impact() == Impact.RANKS) {
       return prefix + text;
     }
-    if (factor.impact() == Impact.OTHER || owner.isEmpty() || factor.nodes().isEmpty()) {
+    if (!omitsSubject(factor)) {
       return text;
     }
-    String values =
-        factor.type() != Type.RULE || factor.values().isEmpty()
-            ? ""
-            : factor.values().stream()
-                .limit(MAX_VALUES)
-                .collect(Collectors.joining(", ", " (", ")"));
     return prefix
         + (factor.impact() == Impact.PREVENTS_PROMOTION ? "is not promoted on " : "cannot run on ")
         + String.join(", ", factor.nodes())
         + ": "
-        + text
-        + values;
+        + withValues(factor).text();
+  }
+
+  /** Appends the first deciding values of a custom rule to its text. */
+  static Factor withValues(Factor factor) {
+    return factor.type() != Type.RULE || factor.values().isEmpty()
+        ? factor
+        : factor.withText(
+            factor.values().stream()
+                .limit(MAX_VALUES)
+                .collect(Collectors.joining(", ", factor.text() + " (", ")")));
   }
 }

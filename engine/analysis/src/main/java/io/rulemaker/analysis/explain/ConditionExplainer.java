@@ -48,7 +48,9 @@ final class ConditionExplainer {
           true);
     }
     if (cluster.options().stopAllResources) {
-      addClusterCondition("all resources are disabled (stop-all-resources)", true);
+      list.add(
+          new Condition(
+              true, "all resources are disabled (stop-all-resources)", "stop-all-resources", true));
     }
     if (!cluster.quorate) {
       boolean matters = cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
@@ -73,37 +75,43 @@ final class ConditionExplainer {
 
   private void addManagement(Resource resource, String owner) {
     if (resource.isBlocked()) {
-      add(owner + BLOCKED, true);
+      addObstacle(owner, BLOCKED, "");
     } else if (resource.seen.maintenance()) {
-      add(owner + "in maintenance mode", true);
+      addObstacle(owner, "in maintenance mode", "");
     } else if (!resource.isManaged() && !(resource.config.managed() && lacksFenceDevice())) {
-      add(owner + "unmanaged (is-managed=false)", true);
+      addObstacle(owner, "unmanaged (is-managed=false)", "is-managed");
     }
   }
 
   private void addResourceConditions(Resource resource) {
     if (resource.seen.removed()) {
-      add("no longer configured but still has an operation history", true);
+      addObstacle("", "no longer configured but still has an operation history", "");
     }
     if (resource.hasFailed()) {
-      add("failed", false);
+      addNote("failed", "");
     }
     if (resource.config.requestedRole() == Role.STOPPED) {
-      add("disabled (target-role=Stopped)", true);
+      addObstacle("", "disabled (target-role=Stopped)", "target-role");
     } else if (resource.config.requestedRole() == Role.UNPROMOTED) {
-      add("excluded from promotion (target-role=Unpromoted)", false);
+      addNote("excluded from promotion (target-role=Unpromoted)", "target-role");
     }
     if (resource.placement.lock() != null) {
-      add("locked to " + resource.placement.lock().node().name + " (shutdown-lock)", false);
+      addNote(
+          "locked to " + resource.placement.lock().node().name + " (shutdown-lock)",
+          "shutdown-lock");
     }
   }
 
-  private void add(String text, boolean isObstacle) {
-    list.add(new Condition(text.startsWith("its "), text, isObstacle));
+  private void addObstacle(String owner, String text, String setting) {
+    list.add(new Condition(!owner.isEmpty(), owner + text, setting, true));
+  }
+
+  private void addNote(String text, String setting) {
+    list.add(new Condition(false, text, setting, false));
   }
 
   private void addClusterCondition(String text, boolean isObstacle) {
-    list.add(new Condition(true, text, isObstacle));
+    list.add(new Condition(true, text, "", isObstacle));
   }
 
   private static String kind(Resource resource) {

@@ -13,28 +13,54 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the actions and conditions that an action waits for. */
 record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
-  /** Of a chain of waiting resources, only the last step is reported. */
-  private static final String WAITS = "it waits for ";
 
   private static final int BLOCKING = Kind.BLOCK | Kind.REMOTE_PROBE | Kind.MIN | Kind.NEED;
 
-  private static final Pattern FINISHED = Pattern.compile("_(running|promoted|demoted|stopped)_0$");
+  /** The pseudo-actions that complete a task of a group or clone. */
+  private static final Map<Task, Task> COMPLETIONS =
+      Map.of(
+          Task.RUNNING,
+          Task.START,
+          Task.STOPPED,
+          Task.STOP,
+          Task.PROMOTED,
+          Task.PROMOTE,
+          Task.DEMOTED,
+          Task.DEMOTE);
+
+  /** An awaited action, and why it does not run. */
+  record Wait(Action awaited, Factor cause) {
+    /** Words the wait. Of a chain of waiting resources, only the last step is reported. */
+    Factor factor() {
+      if (cause.impact() == Impact.BLOCKS) {
+        return cause;
+      }
+      Task completed = COMPLETIONS.get(awaited.task());
+      return cause
+          .withImpact(Impact.BLOCKS)
+          .withText(
+              "it waits for %s to %s; %s"
+                  .formatted(
+                      awaited.resource.id,
+                      completed == null ? awaited.operation() : completed,
+                      cause.text()));
+    }
+  }
 
   /**
    * Returns the causes that block an action; empty if the action runs.
    *
    * @param whyStopped explains why an action's resource gets no node or role; empty if it does
    */
-  List<Factor> blockingCauses(Action action, Function<Action, List<Factor>> whyStopped) {
-    Set<Factor> found = new LinkedHashSet<>();
+  List<Wait> blockingCauses(Action action, Function<Action, List<Factor>> whyStopped) {
+    Set<Wait> found = new LinkedHashSet<>();
     if (!outcome.has(action)) {
       follow(action, new HashSet<>(), whyStopped, found);
     }
@@ -45,7 +71,7 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
       Action action,
       Set<Action> visited,
       Function<Action, List<Factor>> whyStopped,
-      Set<Factor> found) {
+      Set<Wait> found) {
     if (!visited.add(action)) {
       return;
     }
@@ -54,12 +80,10 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
       boolean awaited =
           action.runnable()
               ? input.inGraph()
-              : !other.runnable()
-                  && ((input.kinds() & BLOCKING) != 0
-                      || isNamedAsUnrunnable(other, action.reason()));
+              : !other.runnable() && ((input.kinds() & BLOCKING) != 0 || action.blocker() == other);
       if (awaited && !outcome.has(other)) {
         List<Factor> causes = causes(action.resource, other, whyStopped);
-        found.addAll(causes);
+        causes.forEach(cause -> found.add(new Wait(other, cause)));
         if (causes.isEmpty()) {
           follow(other, visited, whyStopped, found);
         }
@@ -72,49 +96,30 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     }
   }
 
-  /** Returns whether {@code reason} is the text "unrunnable RESOURCE OPERATION" for this action. */
-  private static boolean isNamedAsUnrunnable(Action action, String reason) {
-    return action.resource != null
-        && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
-  }
-
   /**
-   * Explains why {@code other} does not run, in sentences about the resource that is waiting for
-   * it. Returns an empty list if the cause lies among the predecessors of {@code other}.
+   * Explains why {@code other} does not run. Returns an empty list if the cause lies among the
+   * predecessors of {@code other}.
    */
   private List<Factor> causes(
       Resource waiting, Action other, Function<Action, List<Factor>> whyStopped) {
     if (outcome.isUnreachableFencing(other)) {
       return List.of(
           Factor.of(
-              Type.CONDITION,
-              "",
-              "it waits for the fencing of %s, but no fence device can fence that node: %s"
-                  .formatted(other.node().name, outcome.remedy(other.node()))));
+                  Type.CONDITION,
+                  "",
+                  "it waits for the fencing of %s, but no fence device can fence that node: %s"
+                      .formatted(other.node().name, outcome.remedy(other.node())))
+              .withImpact(Impact.BLOCKS));
     }
     Resource resource = other.resource;
     if (resource == null || resource == waiting || resource.isAncestorOf(waiting)) {
       return List.of();
     }
-    String verb =
-        other
-            .operation()
-            .replace("running", "start")
-            .replace("stopped", "stop")
-            .replace("moted", "mote");
-    String prefix = WAITS + resource.id + " to " + verb + "; ";
+
     List<Condition> obstacles = ConditionExplainer.obstacles(cluster, resource);
-    List<Factor> causes =
-        obstacles.isEmpty()
-            ? whyStopped.apply(other)
-            : List.of(obstacles.get(0).factor(resource.id));
-    return causes.stream()
-        .map(
-            cause ->
-                cause
-                    .withText((cause.text().startsWith(WAITS) ? "" : prefix) + cause.text())
-                    .withImpact(Impact.OTHER))
-        .toList();
+    return obstacles.isEmpty()
+        ? whyStopped.apply(other)
+        : List.of(obstacles.get(0).factor(resource.id));
   }
 
   /** Returns the nodes that must be fenced before an action runs. */
@@ -142,8 +147,12 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
    * the name of any other action.
    */
   private static String event(Action action) {
-    Matcher finished = FINISHED.matcher(action.key);
-    return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
+    // The key also identifies the notification that follows a completion.
+    return COMPLETIONS.keySet().stream()
+        .filter(task -> action.key.endsWith("_" + task + "_0"))
+        .map(task -> action.resource.id + " is " + task)
+        .findAny()
+        .orElse(action.toString());
   }
 
   /**

@@ -201,7 +201,8 @@ public final class Explainer {
       return "it is " + conditions.get(0).text();
     }
     return resource.isCollective()
-        ? (cause.because().matches("(?s)(cannot|follows|avoids) .*") ? "it " : "") + cause.because()
+        ? (cause.origin().stream().limit(1).anyMatch(Clauses::omitsSubject) ? "it " : "")
+            + cause.because()
         : "";
   }
 
@@ -293,7 +294,7 @@ public final class Explainer {
       return text;
     }
     boolean fired =
-        cluster.changedRules.values().stream().anyMatch(rule -> rule.rule().equals(name));
+        cluster.changedRules.rules().stream().anyMatch(rule -> rule.rule().equals(name));
     return text + (fired ? " and affected this decision" : " and did not fire");
   }
 
@@ -327,10 +328,12 @@ public final class Explainer {
   private Contribution contribution(
       Resource resource, Node node, int score, boolean set, String source) {
     Justification rule = rules.findScoreRule(resource, node, source).orElse(null);
-    if (rule == null || ScoreSources.isRule(source)) {
-      List<String> facts = rule == null ? List.of() : rule.facts();
-      return new Contribution(
-          score, set, ScoreSources.name(source), ScoreSources.meaning(source), facts);
+    if (rule == null || rules.isRule(source)) {
+      List<String> facts = new ArrayList<>(rule == null ? List.of() : rule.facts());
+      rules.equivalents(resource, node, source).stream()
+          .skip(1)
+          .forEach(other -> facts.add(rules.name(other) + " draws the same conclusion"));
+      return new Contribution(score, set, rules.name(source), rules.meaning(source), facts);
     }
     return rules.isConstraint(source)
         ? new Contribution(

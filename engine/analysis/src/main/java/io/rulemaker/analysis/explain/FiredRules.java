@@ -6,6 +6,7 @@ import io.rulemaker.controller.report.Factor.Impact;
 import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Justification;
+import io.rulemaker.rules.place.ColocationPreference;
 import io.rulemaker.rules.place.HealthScore;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
@@ -16,20 +17,78 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
+import io.rulemaker.scheduler.model.RuleSource;
 import io.rulemaker.scheduler.place.UserFacts;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds the built-in or custom rules that produced scores, bans and vetoes. */
 record FiredRules(Cluster cluster) {
-  private static final Pattern RULE = Pattern.compile("(?s)rule \"(.*?)\" \\((.*?)\\)(: .*)?");
+  private static final List<Class<?>> SCORES =
+      List.of(
+          Stickiness.class,
+          NodeBan.class,
+          LocationScore.class,
+          HealthScore.class,
+          ShutdownLock.class,
+          PromotionVeto.class,
+          ColocationPreference.class);
 
   /** The facts of a decision, which are collected once. */
   private record Facts(List<Object> all) {}
+
+  /** A conclusion, and the evaluation that drew it. */
+  private record Drawn(Conclusions among, Object conclusion) {}
+
+  boolean isRule(String source) {
+    return cluster.ruleSources.containsKey(source);
+  }
+
+  /** Returns the name of a score source, without the reason that a custom rule gives. */
+  String name(String source) {
+    return isRule(source) ? cluster.ruleSources.get(source).rule().toString() : source;
+  }
+
+  /** Names a custom rule or a constraint within a sentence. */
+  String cite(String source) {
+    return isRule(source) ? name(source) : "constraint " + source;
+  }
+
+  /** Quotes a source, unless it is a custom rule. */
+  String quote(String source) {
+    return isRule(source) ? source : "'" + source + "'";
+  }
+
+  /** Returns a short description of a source. */
+  String meaning(String source) {
+    RuleSource custom = cluster.ruleSources.get(source);
+    return custom == null
+        ? ScoreSources.meaning(source)
+        : custom.reason().isBlank() ? "policy" : custom.reason();
+  }
+
+  /** Returns a source, followed by the other custom rules that draw the same conclusion. */
+  List<String> equivalents(Resource resource, Node node, String source) {
+    RuleSource custom = cluster.ruleSources.get(source);
+    if (custom == null) {
+      return List.of(source);
+    }
+    Stream<String> all =
+        find(resource, node, source).stream()
+            .flatMap(drawn -> drawn.among.rulesOf(drawn.conclusion).stream())
+            .map(rule -> new RuleSource(rule, custom.reason()).label());
+    return Stream.concat(Stream.of(source), all).filter(this::isRule).distinct().toList();
+  }
+
+  /** Returns a factor for a source and for each of its {@link #equivalents}. */
+  List<Factor> factors(
+      Resource resource, Node node, String source, int score, UnaryOperator<String> text) {
+    return equivalents(resource, node, source).stream()
+        .map(each -> factor(resource, node, each, score, text.apply(each)))
+        .toList();
+  }
 
   /** Returns a score source as a factor, with its rule or constraint and the deciding values. */
   Factor factor(Resource resource, Node node, String source, int score, String text) {
@@ -37,11 +96,11 @@ record FiredRules(Cluster cluster) {
     String name = source;
     String file = "";
     List<String> values = List.of();
-    Matcher custom = RULE.matcher(source);
-    if (custom.matches()) {
+    RuleSource custom = cluster.ruleSources.get(source);
+    if (custom != null) {
       type = Type.RULE;
-      name = custom.group(1);
-      file = custom.group(2);
+      name = custom.rule().rule();
+      file = custom.rule().policy();
       values = findScoreRule(resource, node, source).map(Justification::values).orElse(values);
     } else if (isConstraint(source)) {
       type = Type.CONSTRAINT;
@@ -59,7 +118,7 @@ record FiredRules(Cluster cluster) {
         type, Impact.EXCLUDES, resource.id, List.of(node.name), name, file, score, values, text);
   }
 
-  private List<Object> facts() {
+  List<Object> facts() {
     return cluster.part(Facts.class, any -> new Facts(UserFacts.withoutConstraints(cluster))).all();
   }
 
@@ -70,30 +129,15 @@ record FiredRules(Cluster cluster) {
    * @return the rule; empty if the placement algorithm itself produced the score
    */
   Optional<Justification> findScoreRule(Resource resource, Node node, String source) {
-    return find(
-        source,
-        conclusion ->
-            conclusion instanceof PromotionVeto veto
-                    && concerns(veto.resource(), resource)
-                    && matchesSource(source, veto.source())
-                || conclusion instanceof Stickiness stickiness
-                    && concerns(stickiness.resource(), resource)
-                    && stickiness.node().equals(node.name)
-                    && matchesSource(source, stickiness.source())
-                || conclusion instanceof NodeBan ban
-                    && concerns(ban.resource(), resource)
-                    && (ban.node().isEmpty() || ban.node().equals(node.name))
-                    && matchesSource(source, ban.source())
-                || conclusion instanceof LocationScore location
-                    && concerns(location.resource(), resource)
-                    && location.scores().containsKey(node.name)
-                    && matchesSource(source, location.source())
-                || conclusion instanceof HealthScore health
-                    && health.node().equals(node.name)
-                    && matchesSource(source, health.source())
-                || conclusion instanceof ShutdownLock lock
-                    && concerns(lock.resource(), resource)
-                    && source.equals(ShutdownLock.SOURCE));
+    RuleSource custom = cluster.ruleSources.get(source);
+    return find(resource, node, source)
+        .flatMap(
+            drawn ->
+                cluster.policies.justify(
+                    drawn.among,
+                    drawn.conclusion,
+                    custom == null ? drawn.among.derivationOf(drawn.conclusion) : custom.rule(),
+                    custom == null ? null : this::facts));
   }
 
   /** Returns whether a source is the id of a constraint. */
@@ -103,38 +147,47 @@ record FiredRules(Cluster cluster) {
         && constraints.children().stream().anyMatch(constraint -> source.equals(constraint.id()));
   }
 
-  private Optional<Justification> find(String source, Predicate<Object> wanted) {
-    return Stream.of(cluster.placeConclusions, cluster.userConclusions)
-        .flatMap(conclusions -> find(conclusions, source, wanted).stream())
-        .findFirst();
+  private Optional<Drawn> find(Resource resource, Node node, String source) {
+    RuleSource custom = cluster.ruleSources.get(source);
+    String reason = custom == null ? source : custom.reason();
+    for (Conclusions among : List.of(cluster.placeConclusions, cluster.userConclusions)) {
+      for (Class<?> type : SCORES) {
+        for (Object each : among.of(type)) {
+          if (scores(each, resource, node, reason)
+              && (custom == null || among.rulesOf(each).contains(custom.rule()))) {
+            return Optional.of(new Drawn(among, each));
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
-  private Optional<Justification> find(
-      Conclusions conclusions, String source, Predicate<Object> wanted) {
-    boolean custom = ScoreSources.isRule(source);
-    return Stream.of(
-            Stickiness.class,
-            NodeBan.class,
-            LocationScore.class,
-            HealthScore.class,
-            ShutdownLock.class,
-            PromotionVeto.class)
-        .flatMap(type -> conclusions.of(type).stream())
-        .filter(wanted)
-        .filter(each -> !custom || source.startsWith(conclusions.derivationOf(each).toString()))
-        .findFirst()
-        .flatMap(
-            conclusion ->
-                cluster.policies.justify(conclusions, conclusion, custom ? this::facts : null));
-  }
-
-  /**
-   * Returns whether two names denote the same score source. {@code source} was recorded during
-   * placement, and {@code given} comes from a conclusion. For a custom rule, {@code source} also
-   * has the rule name as a prefix.
-   */
-  private static boolean matchesSource(String source, String given) {
-    return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);
+  /** Returns whether a conclusion affects the score of a resource on a node for a reason. */
+  private static boolean scores(Object conclusion, Resource resource, Node node, String reason) {
+    if (conclusion instanceof Stickiness it) {
+      return reason.equals(it.source())
+          && it.node().equals(node.name)
+          && concerns(it.resource(), resource);
+    } else if (conclusion instanceof NodeBan it) {
+      return reason.equals(it.source())
+          && (it.node().isEmpty() || it.node().equals(node.name))
+          && concerns(it.resource(), resource);
+    } else if (conclusion instanceof LocationScore it) {
+      return reason.equals(it.source())
+          && it.scores().containsKey(node.name)
+          && concerns(it.resource(), resource);
+    } else if (conclusion instanceof HealthScore it) {
+      return reason.equals(it.source()) && it.node().equals(node.name);
+    } else if (conclusion instanceof PromotionVeto it) {
+      return reason.equals(it.source()) && concerns(it.resource(), resource);
+    } else if (conclusion instanceof ColocationPreference it) {
+      return reason.equals(it.source())
+          && (concerns(it.dependent(), resource) || concerns(it.primary(), resource));
+    }
+    return conclusion instanceof ShutdownLock it
+        && reason.equals(ShutdownLock.SOURCE)
+        && concerns(it.resource(), resource);
   }
 
   /** Returns whether an id names the resource or one of its ancestors. */

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.Factor.Impact;
 import io.rulemaker.controller.report.Factor.Type;
+import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -12,6 +13,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
@@ -36,6 +38,7 @@ final class ObstacleFinder {
   private final PlacementReasons recording;
   private final TransitionOutcome outcome;
   private final ResponsibleRules rules;
+  private final FiredRules fired;
   private final PromotionExplainer promotions;
 
   /** Whether to report only root causes, without the steps that lead to them. */
@@ -50,6 +53,7 @@ final class ObstacleFinder {
     this.recording = recording;
     this.outcome = outcome;
     this.rootsOnly = rootsOnly;
+    this.fired = new FiredRules(cluster);
     this.rules = new ResponsibleRules(cluster, outcome);
     this.promotions = new PromotionExplainer(cluster, recording, outcome, rootsOnly);
   }
@@ -207,11 +211,11 @@ final class ObstacleFinder {
 
   /** Adds the reasons an action is blocked, except those already covered by other obstacles. */
   private void addBlockingReasons(Action action, Set<Resource> visited, Set<Factor> obstacles) {
-    for (Factor wait :
+    for (DependencyExplainer.Wait wait :
         new DependencyExplainer(cluster, outcome)
             .blockingCauses(action, other -> whyImpossible(other, visited))) {
-      if (obstacles.stream().noneMatch(known -> wait.text().endsWith(known.text()))) {
-        obstacles.add(wait);
+      if (obstacles.stream().noneMatch(known -> known.text().equals(wait.cause().text()))) {
+        obstacles.add(wait.factor());
         obstacles.addAll(rules.ofOrderings(action.resource));
       }
     }
@@ -269,7 +273,10 @@ final class ObstacleFinder {
           condition(
               resource,
               node,
-              "no constraint allows %s to run on %s%s".formatted(resource.id, node.name, hint)));
+              rootsOnly
+                  ? "no constraint or rule allows it" + hint
+                  : "no constraint allows %s to run on %s%s"
+                      .formatted(resource.id, node.name, hint)));
       addUnmatchedRules(resource, node, obstacles);
       return;
     }
@@ -283,9 +290,17 @@ final class ObstacleFinder {
         boolean circular =
             visited.contains(c.fromDependent() ? c.by().dependent() : c.by().primary());
         String step = followColocation(c, node, visited, roots);
-        if (!rootsOnly || (roots.isEmpty() && !circular) || ScoreSources.isRule(c.source())) {
-          obstacles.add(
-              new FiredRules(cluster).factor(resource, node, c.source(), c.score(), step));
+        if (!rootsOnly || (roots.isEmpty() && !circular) || fired.isRule(c.source())) {
+          obstacles.addAll(
+              fired.factors(
+                  resource,
+                  node,
+                  c.source(),
+                  c.score(),
+                  source ->
+                      source.equals(c.source())
+                          ? step
+                          : "the same colocation follows from " + source));
         }
         obstacles.addAll(roots);
       }
@@ -308,10 +323,20 @@ final class ObstacleFinder {
     if (change instanceof Reason.Contribution
         && change.score() <= -Score.INFINITY
         && !change.source().equals("target-role")
-        && !ScoreSources.isConsequence(change.source())) {
-      obstacles.add(new BanExplainer(cluster).factor(resource, change.node(), change.source()));
+        && !ScoreSources.isConsequence(change.source())
+        && !(rootsOnly && repeatsFailure(resource, change))) {
+      obstacles.addAll(new BanExplainer(cluster).factors(resource, change.node(), change.source()));
       obstacles.addAll(rules.ofBan(resource, change.node(), change.source()));
     }
+  }
+
+  /** Returns whether the fail count bans a node that the failure has already banned by itself. */
+  private boolean repeatsFailure(Resource resource, Reason.ScoreChange ban) {
+    return ban.source().equals(NodeBan.FAIL_LIMIT)
+        && recording.scores(resource, ban.node()).stream()
+            .map(Reason.ScoreChange::source)
+            .anyMatch(
+                other -> !other.equals(ban.source()) && ScoreSources.type(other) == Type.FAILURE);
   }
 
   /**
@@ -335,7 +360,7 @@ final class ObstacleFinder {
       return "its dependent resource %s (%s) cannot run on %s"
           .formatted(
               by.dependent().id,
-              (by.explicit() ? "constraint " : "") + ScoreSources.name(by),
+              by.explicit() ? fired.cite(by.id()) : ScoreSources.name(by),
               node.name);
     }
     Resource primary = by.primary();
@@ -402,13 +427,13 @@ final class ObstacleFinder {
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Colocated c && c.node() == node && c.after() < c.before()) {
-        names.add(ScoreSources.phrase(ScoreSources.name(c.by())));
+        names.add(c.by().explicit() ? fired.quote(c.source()) : ScoreSources.name(c.by()));
       } else if (reason instanceof Reason.Contribution c && c.node() == node && c.score() < 0) {
         List<String> conditions =
             new LocationRuleExplainer(cluster, resource, node).decidingConditions(c.source());
         names.add(
             "'"
-                + ScoreSources.name(c.source())
+                + fired.name(c.source())
                 + "'"
                 + (conditions.isEmpty() ? "" : ", where " + String.join(" and ", conditions)));
       }
@@ -427,7 +452,7 @@ final class ObstacleFinder {
                 other,
                 "'%s' forces it onto %s%s%s"
                     .formatted(
-                        ScoreSources.name(c.source()),
+                        fired.name(c.source()),
                         other.name,
                         new LocationRuleExplainer(cluster, resource, other).because(c.source()),
                         ScoreSources.hint(c.source()))));
@@ -481,19 +506,24 @@ final class ObstacleFinder {
 
   private String describeTie(Resource resource, Node loser) {
     Reason.Choice choice = recording.last(resource, Reason.Choice.class);
-    String tie =
-        "tied with %s at score %s"
-            .formatted(loser.name, Score.text(recording.score(resource, loser)));
-    return choice == null || choice.runnerUp() != loser
-        ? tie
-        : tie
-            + switch (choice.by()) {
-              case SPARE_CAPACITY -> ", and has more free capacity";
-              case FEWER_RESOURCES -> ", and has fewer resources assigned";
-              case CURRENT_NODE -> ", and the resource already runs there";
-              case NAME -> "; tie broken by node name";
-              default -> "";
-            };
+    String criterion =
+        switch (choice == null
+            ? Criterion.SCORE
+            : choice.ties().getOrDefault(loser, Criterion.SCORE)) {
+          case SPARE_CAPACITY -> ", and has more free capacity";
+          case FEWER_RESOURCES -> ", and has fewer resources assigned";
+          case CURRENT_NODE -> ", and the resource already runs there";
+          case PREFERRED -> ", and was tried first for this instance";
+          case NAME -> "; tie broken by node name";
+          default -> "";
+        };
+    boolean leaves = resource.currentNode() == loser && resource.config.stickiness() == 0;
+    return "tied with %s at score %s%s%s"
+        .formatted(
+            loser.name,
+            Score.text(recording.score(resource, loser)),
+            criterion,
+            leaves ? "; no stickiness keeps it on " + loser.name : "");
   }
 
   private void addShortfall(

@@ -128,7 +128,12 @@ public final class PlacementReasons implements PlacementRecorder {
 
   @Override
   public void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {
-    add(resource, new Reason.Choice(node, runnerUp, by));
+    add(resource, new Reason.Choice(node, runnerUp, by, new HashMap<>()));
+  }
+
+  @Override
+  public void tied(Resource resource, Map<Node, Criterion> losers) {
+    last(resource, Reason.Choice.class).ties().putAll(losers);
   }
 
   @Override

@@ -71,8 +71,16 @@ record PromotionExplainer(
   private void addVeto(Resource resource, Node node, List<Factor> why) {
     String veto = resource.placement.promotionVeto();
     if (veto != null) {
-      Factor ban = new BanExplainer(cluster).factor(resource, node, veto);
-      why.add(ScoreSources.isRule(veto) ? ban.withText("promotion is vetoed by " + veto) : ban);
+      FiredRules rules = new FiredRules(cluster);
+      why.addAll(
+          rules.isRule(veto)
+              ? rules.factors(
+                  resource,
+                  node,
+                  veto,
+                  -Score.INFINITY,
+                  source -> "promotion is vetoed by " + source)
+              : new BanExplainer(cluster).factors(resource, node, veto));
     }
   }
 
@@ -81,14 +89,22 @@ record PromotionExplainer(
     locations.addAll(instance.placement.locations);
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
-        String text =
-            "%s prevents promotion on %s%s%s"
-                .formatted(
-                    ScoreSources.phrase(location.id()),
-                    node.name,
-                    new LocationRuleExplainer(cluster, clone, node).because(location.id()),
-                    ScoreSources.hint(location.id()));
-        why.add(new FiredRules(cluster).factor(clone, node, location.id(), -Score.INFINITY, text));
+        FiredRules rules = new FiredRules(cluster);
+        why.addAll(
+            rules.factors(
+                clone,
+                node,
+                location.id(),
+                -Score.INFINITY,
+                source ->
+                    rootsOnly && rules.isRule(source)
+                        ? "promotion is banned by " + source
+                        : "%s prevents promotion on %s%s%s"
+                            .formatted(
+                                rules.quote(source),
+                                node.name,
+                                new LocationRuleExplainer(cluster, clone, node).because(source),
+                                ScoreSources.hint(source))));
       }
     }
     for (Reason reason : recording.of(instance)) {

@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
+import java.util.Map;
 
 /** One step in the placement of a resource. Steps are recorded in the order they occur. */
 public sealed interface Reason {
@@ -65,8 +66,10 @@ public sealed interface Reason {
    *
    * @param node null if the resource is not assigned to any node
    * @param runnerUp the next best node; null if there is none
+   * @param ties the criterion by which each node with the same score lost
    */
-  record Choice(Node node, Node runnerUp, Criterion by) implements Reason {}
+  record Choice(Node node, Node runnerUp, Criterion by, Map<Node, Criterion> ties)
+      implements Reason {}
 
   /** The scheduler decided whether to promote an instance. */
   record Promotion(boolean promoted, int score, String why) implements Reason {}

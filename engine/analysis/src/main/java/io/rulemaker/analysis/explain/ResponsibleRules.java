@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.Factor.Impact;
 import io.rulemaker.controller.report.Factor.Type;
+import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.act.QuorumVerdict;
 import io.rulemaker.rules.demand.CapacityDemand;
@@ -24,10 +25,12 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -39,7 +42,9 @@ record ResponsibleRules(Cluster cluster, TransitionOutcome outcome) {
         rules(
             "",
             each ->
-                each instanceof FencingDemand demand && demand.node().equals(node.name)
+                each instanceof FencingDemand demand
+                        && (node.unclean() || node.resetNeeded())
+                        && demand.node().equals(node.name)
                     || each instanceof FencingHold hold
                         && node.unclean()
                         && hold.node().equals(node.name));
@@ -52,7 +57,7 @@ record ResponsibleRules(Cluster cluster, TransitionOutcome outcome) {
 
   /** Returns the rules that stop, demote or freeze a resource on every node. */
   List<Factor> ofConditions(Resource resource) {
-    List<Factor> rules = reactions(resource, "stop|block");
+    List<Factor> rules = reactions(resource, "block");
     rules.addAll(
         rules(
             resource.id,
@@ -81,7 +86,8 @@ record ResponsibleRules(Cluster cluster, TransitionOutcome outcome) {
               resource.id,
               each ->
                   each instanceof CapacityDemand demand
-                      && FiredRules.concerns(demand.resource(), resource));
+                      && new CapacityShortage(cluster, resource, node).involves(demand));
+      case "fail-stop" -> reactions(resource, "stop");
       case "__action_migration_auto__" -> reactions(resource, "migrate");
       default -> List.of();
     };
@@ -126,26 +132,34 @@ record ResponsibleRules(Cluster cluster, TransitionOutcome outcome) {
 
   /** Returns the custom rules, including overrides, that drew a matching conclusion. */
   private List<Factor> rules(String resource, Predicate<Object> conclusions) {
-    Map<String, Factor> rules = new TreeMap<>();
-    BiConsumer<Object, Derivation> collect =
-        (conclusion, rule) -> {
-          if (conclusions.test(conclusion)) {
-            rules.put(
-                rule.toString(),
-                new Factor(
-                    Type.RULE,
-                    Impact.OTHER,
-                    resource,
-                    List.of(),
-                    rule.rule(),
-                    rule.policy(),
-                    0,
-                    List.of(),
-                    "decided by " + rule));
-          }
-        };
-    cluster.userConclusions.each(collect);
-    cluster.changedRules.forEach(collect);
-    return new ArrayList<>(rules.values());
+    Map<Derivation, Set<String>> values = new TreeMap<>(Comparator.comparing(Derivation::toString));
+    for (Conclusions drawn : List.of(cluster.userConclusions, cluster.changedRules)) {
+      drawn.each(
+          (conclusion, rule) -> {
+            if (conclusions.test(conclusion)) {
+              Set<String> known = values.computeIfAbsent(rule, any -> new TreeSet<>());
+              cluster
+                  .policies
+                  .justify(drawn, conclusion, rule, new FiredRules(cluster)::facts)
+                  .ifPresent(why -> known.addAll(why.values()));
+            }
+          });
+    }
+    List<Factor> rules = new ArrayList<>();
+    values.forEach(
+        (rule, facts) ->
+            rules.add(
+                Clauses.withValues(
+                    new Factor(
+                        Type.RULE,
+                        Impact.OTHER,
+                        resource,
+                        List.of(),
+                        rule.rule(),
+                        rule.policy(),
+                        0,
+                        List.copyOf(facts),
+                        "decided by " + rule))));
+    return rules;
   }
 }

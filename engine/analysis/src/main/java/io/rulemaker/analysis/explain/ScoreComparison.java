@@ -161,37 +161,53 @@ final class ScoreComparison {
           && (rest > 0 || share.lead() >= total)
           && !ScoreSources.isOffset(share.source)) {
         rest -= share.lead();
-        factors.add(factor(cluster, share, role));
+        FiredRules rules = new FiredRules(cluster);
+        rules
+            .equivalents(share.owner, share.winner > 0 ? winner : loser, share.source)
+            .forEach(source -> factors.add(factor(rules, share, source, role)));
       }
     }
     return factors;
   }
 
-  private Factor factor(Cluster cluster, Share share, String role) {
+  private Factor factor(FiredRules rules, Share share, String source, String role) {
     boolean prefers = share.winner > 0;
     Node node = prefers ? winner : loser;
     int score = Score.clamp(prefers ? share.lead() : -share.lead());
-    String source = share.source;
-    boolean isRule = ScoreSources.isRule(source);
-    FiredRules rules = new FiredRules(cluster);
-    String label =
-        isRule || ScoreSources.isInternal(source)
-            ? ScoreSources.meaning(source)
-            : (rules.isConstraint(source) ? "constraint " : "")
-                + source
-                    .replace(NodeBan.FAIL_LIMIT, "failed too often")
-                    .replaceFirst("^#.*", "implicit colocation")
-                    .replaceAll("^__|__$", "");
+    Node other = prefers ? loser : winner;
+    long otherScore = prefers ? share.loser : share.winner;
     String text =
         "%s %s%s (%s%s, %s)%s"
             .formatted(
                 prefers ? "prefers" : "avoids",
                 node.name,
                 role,
-                prefers ? "+" : "",
-                Score.text(score),
-                label,
-                isRule ? " by " + ScoreSources.name(source) : "");
-    return rules.factor(share.owner, node, source, score, text).withImpact(Impact.RANKS);
+                signed(prefers ? share.winner : share.loser),
+                otherScore == 0
+                    ? ""
+                    : " against %s on %s".formatted(signed(otherScore), other.name),
+                source.equals(share.source) ? label(rules, source) : "counted once",
+                rules.isRule(source) ? " by " + rules.name(source) : "");
+    Factor factor = rules.factor(share.owner, node, source, score, text);
+    if (otherScore != 0) {
+      factor = factor.with(List.of(), rules.factor(share.owner, other, source, 0, "").values());
+    }
+    return Clauses.withValues(factor).withImpact(Impact.RANKS);
+  }
+
+  private static String signed(long score) {
+    return (score > 0 ? "+" : "") + Score.text(Score.clamp(score));
+  }
+
+  private static String label(FiredRules rules, String source) {
+    if (rules.isRule(source) || ScoreSources.isInternal(source)) {
+      return rules.meaning(source);
+    }
+    if (source.equals(NodeBan.FAIL_LIMIT)) {
+      return "failure limit reached";
+    }
+    return rules.isConstraint(source)
+        ? rules.cite(source)
+        : source.replaceFirst("^#.*", "implicit colocation").replaceAll("^__|__$", "");
   }
 }

@@ -3,11 +3,12 @@ package io.rulemaker.analysis.explain;
 import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.report.Factor.Type;
+import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.place.NegativePreferences;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * Provides descriptions and hints for score sources. A score source is the name that the scheduler
@@ -24,22 +25,47 @@ final class ScoreSources {
   static final String NO_CAPACITY = "__limit_utilization__";
 
   /**
-   * Matches the sources of bans that are only a consequence of another obstacle: an unavailable
-   * node, a removed instance or a ban on the whole clone.
+   * The sources of bans that are only a consequence of another obstacle: an unavailable node, a
+   * removed instance or a ban on the whole clone.
    */
-  private static final Pattern CONSEQUENCE =
-      Pattern.compile("node not available|removed instance|not allowed for .*");
+  private static final Set<String> CONSEQUENCES =
+      Set.of("node not available", "removed instance", "not allowed for its clone");
 
-  private static final String GROUP = "group ";
-  private static final String PLACEMENT_OF = "the placement of ";
+  /** The sources of bans that a failure on one node causes on all nodes. */
+  static final Set<String> FAILURES_EVERYWHERE = Set.of("fatal-error", "fail-stop");
+
+  /** The sources of bans on the node of a failure. */
+  private static final Set<String> FAILURES =
+      Set.of(
+          NodeBan.FAIL_LIMIT,
+          "__stop_fail__",
+          "__action_migration_auto__",
+          "hard-error",
+          "masked-probe-failure");
+
   private static final String NO_TICKET = "this site does not hold the ticket";
+
+  /** The hints for bans by tickets, which the ticket names complete. */
+  static final Map<String, String> TICKETS =
+      Map.of(
+          "__stateful_without_ticket__",
+          NO_TICKET,
+          "__no_ticket__",
+          NO_TICKET,
+          "__loss_of_ticket__",
+          NO_TICKET,
+          "__ticket_standby__",
+          "this site is in standby for the ticket");
+
   private static final String UNHEALTHY = "the node's health attributes report a problem";
 
-  /** The descriptions of score sources that are built into the scheduler, by source name. */
+  /**
+   * The descriptions of the score sources that are built into the scheduler; %s is the resource.
+   */
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
-          Map.entry(NO_CAPACITY, "exceeds the free capacity of this node (utilization)"),
+          Map.entry(NO_CAPACITY, "%s exceeds the free capacity of this node (utilization)"),
           Map.entry(PROMOTION_SCORE, "set by its agent"),
           Map.entry(
               "instance limit per node",
@@ -47,21 +73,22 @@ final class ScoreSources {
           Map.entry("clone:limit_reached", "the instance limit is reached (clone-max)"),
           Map.entry(
               "exclusive discovery",
-              "runs only on nodes with a resource-discovery=exclusive constraint"),
-          Map.entry("structure", "cannot run on this node because of its parent resource"),
+              "%s runs only on nodes with a resource-discovery=exclusive constraint"),
+          Map.entry("structure", "%s cannot run on this node because of its parent resource"),
           Map.entry("node not available", "the node cannot run resources now"),
-          Map.entry("removed instance", "exceeds clone-max"),
-          Map.entry("fail-stop", "failed with on-fail=stop"),
-          Map.entry("multiple-active", "was active on several nodes (multiple-active=stop_only)"),
-          Map.entry("__stop_fail__", "failed to stop on this node"),
-          Map.entry("__action_migration_auto__", "failed on this node with on-fail=migrate"),
-          Map.entry("hard-error", "cannot run on this node: the agent reported a hard error"),
-          Map.entry("fatal-error", "cannot run on any node: the agent reported a fatal error"),
-          Map.entry("masked-probe-failure", "cannot run on this node: its probe failed"),
+          Map.entry("removed instance", "%s exceeds clone-max"),
+          Map.entry("fail-stop", "%s failed with on-fail=stop"),
+          Map.entry(
+              "multiple-active", "%s was active on several nodes (multiple-active=stop_only)"),
+          Map.entry("__stop_fail__", "%s failed to stop on this node"),
+          Map.entry("__action_migration_auto__", "%s failed on this node with on-fail=migrate"),
+          Map.entry("hard-error", "the agent reported a hard error"),
+          Map.entry("fatal-error", "the agent reported a fatal error, which excludes all nodes"),
+          Map.entry("masked-probe-failure", "its probe failed"),
           Map.entry("possible-holder", "another node may still be running it"),
-          Map.entry("__removed_do_not_run__", "was removed from the configuration"),
-          Map.entry("not_managed_default", "is unmanaged and stays on its current node"),
-          Map.entry("target-role", "is disabled (target-role)"));
+          Map.entry("__removed_do_not_run__", "%s was removed from the configuration"),
+          Map.entry("not_managed_default", "%s is unmanaged and stays on its current node"),
+          Map.entry("target-role", "%s is disabled (target-role)"));
 
   /**
    * Hints for bans whose cause lies outside the configuration, by source name. They never suggest
@@ -75,10 +102,6 @@ final class ScoreSources {
           Map.entry(
               NO_PROMOTION_SCORE,
               "the agent sets one when the instance is ready for promotion; check its log"),
-          Map.entry("__stateful_without_ticket__", NO_TICKET),
-          Map.entry("__no_ticket__", NO_TICKET),
-          Map.entry("__loss_of_ticket__", NO_TICKET),
-          Map.entry("__ticket_standby__", "this site is in standby for the ticket"),
           Map.entry("shutdown-lock", "it is locked to a node that was shut down"),
           Map.entry("migrate-on-red", UNHEALTHY),
           Map.entry("progressive", UNHEALTHY),
@@ -97,18 +120,14 @@ final class ScoreSources {
     if (source.equals(NO_CAPACITY)) {
       return Type.CAPACITY;
     }
-    return source.matches(".*(fail|-error|_migration_auto).*") ? Type.FAILURE : Type.CONDITION;
+    return FAILURES.contains(source) || FAILURES_EVERYWHERE.contains(source)
+        ? Type.FAILURE
+        : Type.CONDITION;
   }
 
   /** Returns whether a ban is merely a consequence of a condition that is reported separately. */
   static boolean isConsequence(String source) {
-    return CONSEQUENCE.matcher(source).matches();
-  }
-
-  /** Returns the name of a score source, without the reason text that a custom rule appends. */
-  static String name(String source) {
-    int text = ruleTextIndex(source);
-    return text > 0 ? source.substring(0, text - 2) : source;
+    return CONSEQUENCES.contains(source);
   }
 
   /**
@@ -120,16 +139,8 @@ final class ScoreSources {
       return by.id();
     }
     return by.dependent().parent instanceof Group group && by.primary().parent == group
-        ? GROUP + InstanceIds.stripInstanceNumber(group.id)
-        : PLACEMENT_OF + by.primary().id;
-  }
-
-  /** Names a source within a sentence, after "because of". */
-  static String phrase(String source) {
-
-    boolean isPhrase =
-        isRule(source) || source.startsWith(GROUP) || source.startsWith(PLACEMENT_OF);
-    return isPhrase ? source : "'" + source + "'";
+        ? "group " + InstanceIds.stripInstanceNumber(group.id)
+        : "the placement of " + by.primary().id;
   }
 
   /** Returns whether a source only keeps the penalties of custom rules from acting as bans. */
@@ -137,21 +148,11 @@ final class ScoreSources {
     return source.equals(NegativePreferences.SOURCE);
   }
 
-  static boolean isRule(String source) {
-    return source.startsWith("rule \"");
-  }
-
-  /** Returns the index of REASON in {@code rule "NAME" (FILE): REASON}, or 0 if it is absent. */
-  private static int ruleTextIndex(String source) {
-    int end = isRule(source) ? source.indexOf("): ") : -1;
-    return end < 0 ? 0 : end + 3;
-  }
-
-  /** Returns a short description of a source. */
+  /** Returns a short description of a source that is not a custom rule. */
   static String meaning(String source) {
     String known = SOURCE_DESCRIPTIONS.get(source);
     if (known != null) {
-      return known;
+      return known.formatted("").strip();
     }
     if (isOffset(source)) {
       return "added to every allowed node";
@@ -159,14 +160,19 @@ final class ScoreSources {
     if (isConsequence(source)) {
       return "its clone cannot run on this node";
     }
-    int text = ruleTextIndex(source);
-    return text > 0 ? source.substring(text) : isRule(source) ? "policy" : "constraint";
+    return "constraint";
+  }
+
+  /** Describes the effect of an {@link #isInternal internal} source on a resource. */
+  static String sentence(String source, String resource) {
+    return SOURCE_DESCRIPTIONS.get(source).formatted(resource);
   }
 
   /** Returns a hint about a ban, prefixed with ": "; empty if there is none. */
   static String hint(String source) {
-    if (HINTS.containsKey(source)) {
-      return ": " + HINTS.get(source);
+    String hint = HINTS.getOrDefault(source, TICKETS.get(source));
+    if (hint != null) {
+      return ": " + hint;
     }
     if (source.startsWith(AgentEntries.DRBD_FENCE_PREFIX)) {
       return ": DRBD removes the constraint once the data is in sync; do not remove it manually";

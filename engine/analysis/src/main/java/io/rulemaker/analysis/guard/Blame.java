@@ -83,7 +83,7 @@ final class Blame {
         names.addAll(ResourceNames.enclosing(resource));
       }
     }
-    Set<Derivation> placing = new HashSet<>(cluster.changedRules.values());
+    Set<Derivation> placing = new HashSet<>(cluster.changedRules.rules());
     cluster.userConclusions.each(
         (conclusion, rule) -> {
           if (!Collections.disjoint(names, placedBy(conclusion))) {

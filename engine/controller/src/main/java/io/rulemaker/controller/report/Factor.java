@@ -50,7 +50,9 @@ public record Factor(
     PREVENTS_PROMOTION,
     /** It ranks one node above another. */
     RANKS,
-    /** It blocks or triggers an action. */
+    /** It blocks an action that the subject waits for. */
+    BLOCKS,
+    /** It has any other effect, such as triggering an action. */
     OTHER
   }
 

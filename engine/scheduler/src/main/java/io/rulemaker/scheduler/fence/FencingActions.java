@@ -34,7 +34,7 @@ public final class FencingActions {
       NodeFate fate =
           Subjects.about(cluster, node)
               .askOne(Phase.FENCE, condition(cluster, node, managed), NodeFate.class);
-      if (fate == null) {
+      if (fate == null || (fate.fate() == NodeFate.Fate.FENCE && node.isKnownDown())) {
         continue;
       }
       switch (fate.fate()) {

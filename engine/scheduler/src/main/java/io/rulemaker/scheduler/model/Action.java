@@ -42,6 +42,7 @@ public final class Action {
   private boolean reissued;
   private int minRunnablePredecessors;
   private String reason;
+  private Action blocker;
   private Map<String, String> parameters;
   private Map<Action, Integer> outputIndex;
 
@@ -228,6 +229,15 @@ public final class Action {
     return up && resource instanceof Primitive
         ? resource.config.needs()
         : ActionPrerequisite.NOTHING;
+  }
+
+  /** Returns the action whose ordering made this one unrunnable, or null if there is none. */
+  public Action blocker() {
+    return blocker;
+  }
+
+  public void setBlocker(Action cause) {
+    blocker = cause;
   }
 
   /** Returns the reason shown to operators, or null if none was recorded. */

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +48,11 @@ public final class Cluster {
   /** The conclusions of the built-in placement rules. */
   public final Conclusions placeConclusions = new Conclusions();
 
-  /** Maps each conclusion of an overridden built-in rule to the rule that produced it. */
-  public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
+  /** The conclusions of overridden built-in rules. */
+  public final Conclusions changedRules = new Conclusions();
+
+  /** The score sources that are custom rules, by label. */
+  public final Map<String, RuleSource> ruleSources = new HashMap<>();
 
   /** The {@code on-fail} values set by custom policies, keyed by {@code resource/operation}. */
   public final Map<String, String> policyOnFail = new HashMap<>();
@@ -153,7 +155,7 @@ public final class Cluster {
     if (conclusion instanceof Conflict conflict) {
       report(conflict);
     } else {
-      changedRules.put(conclusion, rule);
+      changedRules.add(conclusion, rule);
     }
   }
 

@@ -106,6 +106,16 @@ public final class Node {
     return online && !shuttingDown && !unclean && !standby && !maintenance;
   }
 
+  /**
+   * Returns whether the node was fenced or has shut down, and has not returned. Fencing it would
+   * change nothing, so a policy that requests it would do so in every decision.
+   */
+  public boolean isKnownDown() {
+    return !online
+        && !unclean
+        && (dependsOnConnection() ? wasFenced || !unseen : !unseen && !expectedUp);
+  }
+
   public boolean isOnlineAndClean() {
     return online && !unclean;
   }

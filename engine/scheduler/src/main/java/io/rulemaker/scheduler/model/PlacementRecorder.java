@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.model;
 
+import java.util.Map;
+
 /**
  * Receives placement reasons as they arise: what contributed to a resource's score on a node, which
  * colocations were ignored, and which criterion decided. Tentative assignments of clone instances
@@ -72,6 +74,9 @@ public interface PlacementRecorder {
    * @param by the deciding criterion
    */
   default void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {}
+
+  /** Called after {@link #chosen} with the criterion by which each node of equal score lost. */
+  default void tied(Resource resource, Map<Node, Criterion> losers) {}
 
   /**
    * Called before changes to an instance that may be undone, such as a tentative assignment to its

@@ -71,6 +71,7 @@ final class Changes {
   void forbid(Action action, Action cause) {
     if (action.runnable()) {
       explain(action, "unrunnable", cause);
+      action.setBlocker(cause);
       forbid(action);
     }
   }

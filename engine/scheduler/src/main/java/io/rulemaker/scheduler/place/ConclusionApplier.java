@@ -33,6 +33,7 @@ import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.RuleSource;
 import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -130,11 +131,8 @@ final class ConclusionApplier {
   }
 
   private void reportUnknown(String source, String what, String name) {
-    // Strip the reason text from the source, leaving only the rule's name and file.
-    String rule =
-        source.startsWith("rule \"")
-            ? source.replaceFirst("(?<=\\)): .*", "")
-            : "policy '" + source + "'";
+    RuleSource known = cluster.ruleSources.get(source);
+    String rule = known == null ? "policy '" + source + "'" : known.rule().toString();
     cluster.reportUnknownName(rule, what, name);
   }
 
@@ -144,13 +142,21 @@ final class ConclusionApplier {
    */
   String source(Object conclusion, String given) {
     Derivation derivation = userRule(conclusion);
-    return derivation == null ? given : derivation + (given.isBlank() ? "" : ": " + given);
+    if (derivation == null) {
+      return given;
+    }
+    for (Conclusions drawn : List.of(custom, cluster.changedRules)) {
+      drawn.rulesOf(conclusion).stream()
+          .map(rule -> new RuleSource(rule, given))
+          .forEach(source -> cluster.ruleSources.put(source.label(), source));
+    }
+    return new RuleSource(derivation, given).label();
   }
 
   /** Returns the custom rule that drew a conclusion, or null if it is a built-in rule. */
   private Derivation userRule(Object conclusion) {
     Derivation rule = custom.derivationOf(conclusion);
-    return rule != null ? rule : cluster.changedRules.get(conclusion);
+    return rule != null ? rule : cluster.changedRules.derivationOf(conclusion);
   }
 
   /**
@@ -281,7 +287,7 @@ final class ConclusionApplier {
   /** Requests the fencing required by the loss of a ticket (T-4). */
   void fence(FencingDemand demand) {
     Node node = node(demand.reason(), demand.node());
-    if (node != null) {
+    if (node != null && !node.isKnownDown()) {
       FenceRequests.request(cluster, node, demand.reason(), false);
     }
   }

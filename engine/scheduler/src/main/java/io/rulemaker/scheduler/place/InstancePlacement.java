@@ -158,7 +158,7 @@ final class InstancePlacement {
       return "node not available";
     }
     if (limits.scoreOrBanned(node) < 0) {
-      return "not allowed for " + collective.id;
+      return "not allowed for its clone";
     }
     return limits.count(node) >= maxPerNode ? "instance limit per node" : null;
   }

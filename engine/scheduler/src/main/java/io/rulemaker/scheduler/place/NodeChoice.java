@@ -7,6 +7,8 @@ import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 import io.rulemaker.scheduler.model.Primitive;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Chooses the node of a managed primitive from its final score table (PL-40). */
 final class NodeChoice {
@@ -38,7 +40,10 @@ final class NodeChoice {
     Criterion why = null;
     if (isAsGood(preferred, best, table)) {
       chosen = preferred;
-      why = preferred == best ? null : Criterion.PREFERRED;
+      why =
+          preferred == best
+              ? null
+              : prefer == null ? Criterion.SPARE_CAPACITY : Criterion.PREFERRED;
     } else if (canKeepCurrentNode(resource, best, current, table)) {
       chosen = current;
       why = current == best ? null : Criterion.CURRENT_NODE;
@@ -95,12 +100,22 @@ final class NodeChoice {
   private void record(Primitive resource, Node chosen, NodeOrder order, Node best, Criterion why) {
     if (!isUsable(resource, chosen)) {
       run.recorder.chosen(resource, null, best, Criterion.NONE_USABLE);
-    } else if (why != null) {
+      return;
+    }
+    if (why != null) {
       run.recorder.chosen(resource, chosen, best, why);
     } else {
       Node next = order.bestExcept(chosen);
       Criterion by = next == null ? Criterion.ONLY_NODE : order.criterion(chosen, next);
       run.recorder.chosen(resource, chosen, next, by);
     }
+    Map<Node, Criterion> ties = new HashMap<>();
+    for (Node other : resource.placement.allowed()) {
+      Criterion by = order.criterion(chosen, other);
+      if (other != chosen && by != Criterion.SCORE) {
+        ties.put(other, why == null ? by : why);
+      }
+    }
+    run.recorder.tied(resource, ties);
   }
 }

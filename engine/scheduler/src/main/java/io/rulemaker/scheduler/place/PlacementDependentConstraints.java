@@ -86,10 +86,17 @@ public final class PlacementDependentConstraints implements AutoCloseable {
 
   /**
    * Returns whether a conclusion of a custom rule is applied during assignment rather than before
-   * it.
+   * it. A score that several rules draw must count only once, whereas a ban may be repeated.
    */
   public static boolean appliesDuringAssignment(
-      Cluster cluster, Object conclusion, Derivation rule) {
+      Cluster cluster, Conclusions all, Object conclusion, Derivation rule) {
+    return dependsOnPlacement(cluster, conclusion, rule)
+        && (conclusion instanceof NodeBan
+            || all.rulesOf(conclusion).stream()
+                .allMatch(each -> dependsOnPlacement(cluster, conclusion, each)));
+  }
+
+  private static boolean dependsOnPlacement(Cluster cluster, Object conclusion, Derivation rule) {
     UserPolicies user = cluster.policies.user().orElseThrow();
     return PLACEMENT_CONCLUSIONS.contains(conclusion.getClass())
         && (user.placementDependentRules().contains(rule)
@@ -244,8 +251,9 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     about.addIf(
         session.conclusions(),
         (conclusion, rule) ->
-            appliesDuringAssignment(cluster, conclusion, rule)
-                && topOf(cluster, resourceOf(conclusion)) == top);
+            dependsOnPlacement(cluster, conclusion, rule)
+                && topOf(cluster, resourceOf(conclusion)) == top
+                && appliesDuringAssignment(cluster, session.conclusions(), conclusion, rule));
     return about;
   }
 

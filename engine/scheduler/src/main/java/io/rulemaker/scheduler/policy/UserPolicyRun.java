@@ -82,7 +82,8 @@ public final class UserPolicyRun {
     cluster.userConclusions.addIf(
         run.conclusions,
         (demand, rule) ->
-            !PlacementDependentConstraints.appliesDuringAssignment(cluster, demand, rule));
+            !PlacementDependentConstraints.appliesDuringAssignment(
+                cluster, run.conclusions, demand, rule));
     run.each(FencingHold.class, run::applyFencingHold);
     run.applyFencing();
   }
@@ -170,7 +171,7 @@ public final class UserPolicyRun {
     Node node = cluster.nodes.named(demand.node());
     if (node == null) {
       unknown(demand, "node", demand.node());
-    } else {
+    } else if (!node.isKnownDown()) {
       FenceRequests.request(cluster, node, demand.reason(), false);
       reportHolds(demand, node);
       if (!cluster.options().fencingEnabled || !cluster.fencingAvailable()) {

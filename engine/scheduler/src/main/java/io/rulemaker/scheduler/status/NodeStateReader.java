@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.observe.ClusterNodeState;
 import io.rulemaker.rules.observe.FenceReason;
 import io.rulemaker.rules.observe.NodeJoining;
@@ -144,9 +145,15 @@ final class NodeStateReader {
   private void fenceFor(Node node, Record situation) {
     FenceReason reason =
         Subjects.about(cluster, node).askOne(Phase.OBSERVE, situation, FenceReason.class);
-    if (reason != null) {
+    if (reason != null && !(node.isKnownDown() && isOnlyPolicy(situation, reason))) {
       FenceRequests.request(cluster, node, reason.text(), reason.priorityDelay());
     }
+  }
+
+  /** Returns whether an override gives the reason, and the node's state gives none. */
+  private boolean isOnlyPolicy(Record situation, FenceReason reason) {
+    return cluster.changedRules.derivationOf(reason) != null
+        && PolicySet.builtIn().ask(Phase.OBSERVE, situation, FenceReason.class).isEmpty();
   }
 
   private static boolean terminationRequested(Node node) {
