@@ -10,7 +10,10 @@ import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.Cause;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -150,7 +154,7 @@ public final class HealthVerdict {
   }
 
   private void addOutages() {
-    Set<String> down = ServiceLocations.wanted(cluster);
+    Set<String> down = ServiceLocations.wantedOrBlocked(cluster);
     Set<String> possiblyUp = new HashSet<>();
     for (Primitive instance : cluster.primitives()) {
       String name = InstanceIds.stripInstanceNumber(instance.id);
@@ -158,18 +162,18 @@ public final class HealthVerdict {
           instance.role() == Role.PROMOTED
               ? List.of(name, ServiceLocations.promoted(name))
               : List.of(name);
-      // A failed instance may still be serving clients, and a connection is reported as a node.
-      if (instance.seen.activeOn.stream().anyMatch(Node::online)
-          || instance.config.remoteConnection()) {
+      boolean active = instance.seen.activeOn.stream().anyMatch(Node::online);
+      // A connection is reported as a node.
+      if ((active && !instance.hasFailed()) || instance.config.remoteConnection()) {
         services.forEach(down::remove);
-      } else if (unknown.covers(instance)) {
+      } else if (active ? !wasFoundStopped(instance) : unknown.covers(instance)) {
         possiblyUp.addAll(services);
       }
     }
     List.copyOf(down).forEach(name -> down.remove(ServiceLocations.promoted(name)));
     RecentCauses causes = RecentCauses.of(state.findings().causes());
     for (String service : down) {
-      Cause cause = causes.outageOf(service).orElse(null);
+      Cause cause = causes.outageOf(service).or(() -> causes.recoveryOf(service)).orElse(null);
       String fallback =
           state.settled()
               ? "see 'rulemaker explain " + service.split(" ", 2)[0] + "'"
@@ -187,6 +191,29 @@ public final class HealthVerdict {
               List.of(),
               cause));
     }
+  }
+
+  /**
+   * Returns whether a failed instance is dead. After any other failure, it may still serve clients.
+   */
+  private boolean wasFoundStopped(Primitive instance) {
+    return cluster.failedOperations.stream()
+        .anyMatch(
+            each ->
+                each.resource().equals(instance.id)
+                    && instance.seen.activeOn.contains(cluster.nodes.named(each.node()))
+                    && Integers.parse(each.xml().get("rc-code"), 0) == ExitCode.NOT_RUNNING
+                    && !hasLaterSuccess(each.xml()));
+  }
+
+  private static boolean hasLaterSuccess(Element failure) {
+    ToIntFunction<Element> time = entry -> Integers.parse(entry.get("last-rc-change"), 0);
+    return failure.parent().children().stream()
+        .anyMatch(
+            entry ->
+                time.applyAsInt(entry) > time.applyAsInt(failure)
+                    && Set.of(ExitCode.OK, ExitCode.PROMOTED)
+                        .contains(Integers.parse(entry.get("rc-code"), ExitCode.ERROR)));
   }
 
   private void addSafetyWarnings() {

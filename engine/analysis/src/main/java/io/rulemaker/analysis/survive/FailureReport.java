@@ -115,7 +115,7 @@ public final class FailureReport {
 
   /** Returns the enabled services that are not running even before any failure. */
   public List<String> down() {
-    return ServiceLocations.wanted(cluster).stream()
+    return ServiceLocations.wantedOrBlocked(cluster).stream()
         .filter(name -> !services.containsKey(name))
         .toList();
   }

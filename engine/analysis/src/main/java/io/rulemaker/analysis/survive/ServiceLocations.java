@@ -63,6 +63,15 @@ public final class ServiceLocations {
     return enabled(cluster, Primitive::isManaged);
   }
 
+  /** Like {@link #wanted}, but includes the services that a failure has blocked. */
+  public static Set<String> wantedOrBlocked(Cluster cluster) {
+    return enabled(
+        cluster,
+        each ->
+            each.isManaged()
+                || (each.isBlocked() && each.config.managed() && !each.seen.maintenance()));
+  }
+
   /** Returns the causes of a decision's actions, and then of the enabled services that are down. */
   public static List<Cause> causes(Explainer explainer) {
     List<Cause> causes = new ArrayList<>(explainer.actionCauses());

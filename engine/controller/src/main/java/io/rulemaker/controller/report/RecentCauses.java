@@ -1,11 +1,13 @@
 package io.rulemaker.controller.report;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.AnalysisResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The causes of the leader's latest decisions, which it publishes to all members.
@@ -65,10 +67,23 @@ public record RecentCauses(List<Explained> decisions) implements AnalysisResult 
 
   /** Returns why a service is down after the latest decision, if it is. */
   public Optional<Cause> outageOf(String service) {
+    return latest().filter(cause -> cause.down() && cause.subject().equals(service)).findFirst();
+  }
+
+  /** Returns why the latest decision recovers, restarts or relocates a service, if it does. */
+  public Optional<Cause> recoveryOf(String service) {
+    String name = service.split(" ", 2)[0];
+    return latest()
+        .filter(
+            cause ->
+                !cause.origin().isEmpty()
+                    && InstanceIds.stripInstanceNumber(cause.subject()).equals(name))
+        .findFirst();
+  }
+
+  private Stream<Cause> latest() {
     return decisions.stream()
         .skip(Math.max(0, decisions.size() - 1))
-        .flatMap(latest -> latest.causes.stream())
-        .filter(cause -> cause.down() && cause.subject().equals(service))
-        .findFirst();
+        .flatMap(each -> each.causes.stream());
   }
 }

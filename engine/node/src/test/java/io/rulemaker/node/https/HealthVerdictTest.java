@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
@@ -26,6 +27,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the verdict that the status, the metrics and the console share. */
 class HealthVerdictTest {
@@ -33,29 +36,10 @@ class HealthVerdictTest {
 
   @Test
   void everySurfaceReportsOutageWithItsCause() throws Exception {
-    cluster.cib =
-        FakeCluster.read(
-            """
-    <cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1"><configuration>
-      <crm_config><cluster_property_set id="o">
-        <nvpair id="w" name="have-watchdog" value="true"/>
-        <nvpair id="t" name="stonith-watchdog-timeout" value="-1"/>
-      </cluster_property_set></crm_config>
-      <nodes><node id="1" uname="n1"/></nodes>
-      <resources><primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/></resources>
-      <constraints><rsc_location id="never" rsc="app" node="n1" score="-INFINITY"/></constraints>
-    </configuration><status>
-      <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
-    </status></cib>""");
+    configureBannedService();
     assertEquals("OUTAGE: app is down: see 'rulemaker explain app'", assertHealth(false).get(0));
 
-    CompletableFuture<RecentCauses> published = new CompletableFuture<>();
-    try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, published::complete)) {
-      runner.onDecided(1, cluster.cib.copy().set("execution-date", "1800000000"), List.of());
-      cluster.findings =
-          new Reply.Findings(null, published.get(2, TimeUnit.MINUTES), false)
-              .updatedBy(Reply.Findings.NONE);
-    }
+    publishCauses();
     assertEquals(
         "OUTAGE: app is down: cannot run on n1: it is banned by 'never'",
         assertHealth(false).get(0));
@@ -70,6 +54,71 @@ class HealthVerdictTest {
         .set("name", "target-role")
         .set("value", "Stopped");
     assertHealth(true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"block, 7, is down", "restart, 7, is down", "block, 1, is not known to be running"})
+  void failedServiceIsOutage(String onFail, String exitCode, String state) throws Exception {
+    configureBannedService();
+    cluster.cib.descendants("rsc_location").get(0).detach();
+    cluster
+        .cib
+        .descendants("primitive")
+        .get(0)
+        .getOrCreateChild("operations")
+        .add("op", "m")
+        .set("name", "monitor")
+        .set("interval", "10s")
+        .set("on-fail", onFail);
+    cluster
+        .cib
+        .descendants("node_state")
+        .get(0)
+        .add("lrm", "1")
+        .getOrCreateChild("lrm_resources")
+        .add("lrm_resource", "app")
+        .set("class", "ocf")
+        .set("provider", "heartbeat")
+        .set("type", "Dummy")
+        .add("lrm_rsc_op", "app_last_failure_0")
+        .set("operation_key", "app_monitor_10000")
+        .set("operation", "monitor")
+        .set("interval", "10000")
+        .set("call-id", "2")
+        .set("op-status", "0")
+        .set("rc-code", exitCode)
+        .set("transition-key", "1:1:0:leader");
+    publishCauses();
+    String line = assertHealth(false).get(0);
+    assertTrue(
+        line.startsWith("OUTAGE: app " + state + ": failed on n1; its monitor failed"), line);
+  }
+
+  private void configureBannedService() throws Exception {
+    cluster.cib =
+        FakeCluster.read(
+            """
+    <cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1"><configuration>
+      <crm_config><cluster_property_set id="o">
+        <nvpair id="w" name="have-watchdog" value="true"/>
+        <nvpair id="t" name="stonith-watchdog-timeout" value="-1"/>
+      </cluster_property_set></crm_config>
+      <nodes><node id="1" uname="n1"/></nodes>
+      <resources><primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+      <constraints><rsc_location id="never" rsc="app" node="n1" score="-INFINITY"/></constraints>
+    </configuration><status>
+      <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+    </status></cib>""");
+  }
+
+  private void publishCauses() throws Exception {
+    CompletableFuture<RecentCauses> published = new CompletableFuture<>();
+    try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, published::complete)) {
+      runner.onDecided(1, cluster.cib.copy().set("execution-date", "1800000000"), List.of());
+      cluster.findings =
+          new Reply.Findings(null, published.get(2, TimeUnit.MINUTES), false)
+              .updatedBy(Reply.Findings.NONE);
+    }
   }
 
   /** Asserts the verdict of each surface, and returns the text of the status. */
