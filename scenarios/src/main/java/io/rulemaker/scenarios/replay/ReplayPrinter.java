@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Factor;
@@ -96,10 +95,9 @@ public final class ReplayPrinter implements ReplayListener {
     }
   }
 
-  /** Identifies a cause regardless of the clone instance, and of the order of its factors. */
+  /** Identifies a cause regardless of the order of its factors. */
   private static String identity(Cause cause) {
-    return InstanceIds.stripInstanceNumber(cause.subject())
-        + cause.origin().stream().map(Factor::text).sorted().toList();
+    return cause.subject() + cause.origin().stream().map(Factor::text).sorted().toList();
   }
 
   @Override

@@ -242,14 +242,14 @@ class CausesTest extends LiveConnectionTest {
   }
 
   @Test
-  void doesNotRepeatCauseOfStoppedInstances() throws IOException {
+  void reportsOutageOfCloneOnce() throws IOException {
     policy("NodeAttribute( name == \"closed\" )", "NodeBan(\"apps\", \"\", \"\")");
-    assertEquals(
-        "",
+    String outages =
         replay(
             "clone apps app\nlocation l apps -inf: n1",
-            "attribute: {node: n1, name: closed, value: 1}",
-            "app"));
+            "attribute: {node: n1, name: closed, value: 1}}, {stop: web",
+            "app");
+    assertEquals(1, outages.lines().count(), outages);
   }
 
   @Test
