@@ -19,6 +19,7 @@ import org.kie.api.event.rule.ObjectDeletedEvent;
 import org.kie.api.event.rule.ObjectInsertedEvent;
 import org.kie.api.event.rule.ObjectUpdatedEvent;
 import org.kie.api.event.rule.RuleRuntimeEventListener;
+import org.kie.api.runtime.rule.FactHandle;
 import org.kie.api.runtime.rule.Match;
 
 /**
@@ -87,7 +88,8 @@ final class ConclusionMirror extends DefaultAgendaEventListener
     shared.replaceAll(
         (matches, known) -> {
           if (!matches.isEmpty() && matches.size() != known) {
-            conclusions.replaceSupports(matches.getFactHandle().getObject(), supports(matches));
+            FactHandle handle = matches.getFactHandle();
+            conclusions.replaceSupports(handle.getObject(), supports(matches));
           }
           return matches.size();
         });
