@@ -103,6 +103,7 @@ class ArchitectureTest {
   private static final Set<String> DROOLS_ADAPTERS =
       Set.of(
           "BuiltInRules",
+          "ConclusionMirror",
           "JavaSources",
           "JoinConstraints",
           "KnowledgeBaseBuilder",
