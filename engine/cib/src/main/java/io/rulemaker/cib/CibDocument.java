@@ -2,6 +2,7 @@ package io.rulemaker.cib;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,6 +19,10 @@ public final class CibDocument {
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
+  /** The sections that every configuration must have. */
+  public static final List<String> REQUIRED_SECTIONS =
+      List.of("crm_config", "nodes", "resources", "constraints");
+
   /**
    * The tag of the operation history. The search for sections skips the history, which makes up
    * most of a large CIB.
@@ -31,6 +36,14 @@ public final class CibDocument {
 
   public CibDocument(Element cib) {
     this.cib = cib;
+  }
+
+  /** Returns a CIB that has no attributes, and only the required sections. */
+  public static Element empty() {
+    Element cib = new Element("cib");
+    REQUIRED_SECTIONS.forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
+    cib.getOrCreateChild("status");
+    return cib;
   }
 
   /**
@@ -69,14 +82,17 @@ public final class CibDocument {
     return configuration == null ? null : configuration.child(tag);
   }
 
+  /** Returns the entries named {@code tag} of a section of the configuration, if it exists. */
+  public List<Element> configured(String section, String tag) {
+    Element found = configuration(section);
+    return found == null ? List.of() : found.children(tag);
+  }
+
   /** Returns the first resource template with the given ID, or null if there is none. */
   public Element template(String id) {
     if (templates == null) {
       templates = new HashMap<>();
-      Element resources = configuration("resources");
-      if (resources != null) {
-        resources.children("template").forEach(t -> templates.putIfAbsent(t.id(), t));
-      }
+      configured("resources", "template").forEach(t -> templates.putIfAbsent(t.id(), t));
     }
     return templates.get(id);
   }

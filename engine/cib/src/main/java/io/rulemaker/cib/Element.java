@@ -223,6 +223,13 @@ public final class Element {
     return found == null ? List.of() : found.children(tag);
   }
 
+  /** Returns the children named {@code tag} of every child named {@code parentTag}. */
+  public List<Element> grandchildren(String parentTag, String tag) {
+    List<Element> found = new ArrayList<>();
+    children(parentTag).forEach(child -> found.addAll(child.children(tag)));
+    return found;
+  }
+
   /**
    * Returns the first {@code <nvpair>} with the given name, or null if there is none. Searches the
    * child elements whose tag is {@code block}.

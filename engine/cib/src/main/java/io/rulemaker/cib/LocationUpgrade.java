@@ -3,12 +3,12 @@ package io.rulemaker.cib;
 import java.util.List;
 
 /** Converts the lifetime of a location constraint to a condition of each of its rules (CF-15). */
-record LocationUpgrade(Element constraints, UpgradeIdGenerator ids) {
+record LocationUpgrade(Element configuration, UpgradeIdGenerator ids) {
   private static final List<String> TOP_LEVEL_ATTRIBUTES =
       List.of("score", "score-attribute", "role");
 
   void apply() {
-    for (Element location : constraints.children("rsc_location")) {
+    for (Element location : configuration.childrenOf("constraints", "rsc_location")) {
       Element lifetime = location.child("lifetime");
       if (lifetime != null) {
         location.removeChildren(child -> child.is("lifetime"));

@@ -41,10 +41,7 @@ final class UpgradeToSeries4 {
     configuration.childrenOf("nodes", "node").stream()
         .filter(node -> "ping".equals(node.get("type")))
         .forEach(this::convertPingNode);
-    Element constraints = configuration.child("constraints");
-    if (constraints != null) {
-      new LocationUpgrade(constraints, ids).apply();
-    }
+    new LocationUpgrade(configuration, ids).apply();
     for (Element master : configuration.childrenOf("resources", "master")) {
       master.replaceWith(promotableClone(master));
     }

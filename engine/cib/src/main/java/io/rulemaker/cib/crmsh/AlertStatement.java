@@ -4,6 +4,7 @@ import static io.rulemaker.cib.crmsh.BlockText.CONTINUATION;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
+import java.util.Locale;
 
 /**
  * Reads and writes the statement {@code alert ID PATH [attributes …] [meta …] [select
@@ -41,13 +42,11 @@ final class AlertStatement {
       throws EditException {
     Element select = alert.getOrCreateChild("select");
     while (true) {
-      if (words.take("nodes")) {
-        select.getOrCreateChild("select_nodes");
-      } else if (words.take("fencing")) {
-        select.getOrCreateChild("select_fencing");
-      } else if (words.take("resources")) {
-        select.getOrCreateChild("select_resources");
-      } else if (words.peek().equalsIgnoreCase("attributes") && words.peekSecond().equals("{")) {
+      String kind = words.peek().toLowerCase(Locale.ROOT);
+      if (kind.matches("nodes|fencing|resources")) {
+        words.take(kind);
+        select.getOrCreateChild("select_" + kind);
+      } else if (kind.equals("attributes") && words.peekSecond().equals("{")) {
         words.take("attributes");
         words.take("{");
         Element attributes = select.getOrCreateChild("select_attributes");

@@ -134,8 +134,9 @@ public final class CrmshLoader {
     switch (verb) {
       case "primitive", "rsc_template", "group", "clone", "ms", "master", "bundle", "monitor" ->
           new ResourceStatements(sections, words).execute(verb);
-      case "location", "colocation", "collocation", "order", "rsc_ticket" ->
-          constraint(verb, words);
+      case "location", "order" -> constraint("rsc_" + verb, words);
+      case "colocation", "collocation" -> constraint("rsc_colocation", words);
+      case "rsc_ticket" -> constraint(verb, words);
       case "role", "user", "acl_target", "acl_group" ->
           new AclStatements(sections, words).execute(verb);
       case "xml" -> new XmlStatement(sections, words).execute(raw);
@@ -144,15 +145,8 @@ public final class CrmshLoader {
     }
   }
 
-  private void constraint(String verb, StatementCursor words) throws EditException {
+  private void constraint(String tag, StatementCursor words) throws EditException {
     String id = words.next("the id");
-    String tag =
-        switch (verb) {
-          case "location" -> "rsc_location";
-          case "order" -> "rsc_order";
-          case "rsc_ticket" -> "rsc_ticket";
-          default -> "rsc_colocation";
-        };
     Element replaced = sections.replaced(words, id, tag);
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), replaced);
     ConstraintReader reader = new ConstraintReader(words, ids);

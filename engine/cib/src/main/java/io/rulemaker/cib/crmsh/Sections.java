@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.EditException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,24 +16,6 @@ record Sections(
     boolean mayReplace,
     AgentProviders providers,
     Set<String> writtenProperties) {
-  private static final Map<String, String> BY_TAG =
-      Map.ofEntries(
-          Map.entry("node", "nodes"),
-          Map.entry("template", "resources"),
-          Map.entry("primitive", "resources"),
-          Map.entry("group", "resources"),
-          Map.entry("clone", "resources"),
-          Map.entry("master", "resources"),
-          Map.entry("bundle", "resources"),
-          Map.entry("rsc_location", "constraints"),
-          Map.entry("rsc_colocation", "constraints"),
-          Map.entry("rsc_order", "constraints"),
-          Map.entry("rsc_ticket", "constraints"),
-          Map.entry("tag", "tags"),
-          Map.entry("alert", "alerts"),
-          Map.entry("acl_role", "acls"),
-          Map.entry("acl_target", "acls"),
-          Map.entry("acl_group", "acls"));
 
   ConfigurationTree tree() {
     return new ConfigurationTree(configuration);
@@ -42,7 +23,15 @@ record Sections(
 
   /** Returns the section that holds elements with this XML tag, or null if none does. */
   static String of(String tag) {
-    return BY_TAG.get(tag);
+    return switch (tag) {
+      case "node" -> "nodes";
+      case "template", "primitive", "group", "clone", "master", "bundle" -> "resources";
+      case "rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket" -> "constraints";
+      case "tag" -> "tags";
+      case "alert" -> "alerts";
+      case "acl_role", "acl_target", "acl_group" -> "acls";
+      default -> null;
+    };
   }
 
   /**

@@ -62,13 +62,10 @@ public final class AgentEntries {
     }
     for (Element node : current.childrenOf("nodes", "node")) {
       Element other = tree.findNode(node.get("uname", node.id()));
-      for (Element set : node.children(SET)) {
-        for (Element pair : set.children("nvpair")) {
-          if (other != null
-              && isAgentAttribute(pair)
-              && other.pair(SET, pair.get("name")) == null) {
-            insertLike(pair, counterpart(set, other), pair.copy().set("id", unusedId(pair)));
-          }
+      for (Element pair : node.grandchildren(SET, "nvpair")) {
+        if (other != null && isAgentAttribute(pair) && other.pair(SET, pair.get("name")) == null) {
+          insertLike(
+              pair, counterpart(pair.parent(), other), pair.copy().set("id", unusedId(pair)));
         }
       }
     }

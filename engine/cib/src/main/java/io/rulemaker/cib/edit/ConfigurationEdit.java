@@ -1,9 +1,11 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Edits a configuration using the same ID conventions as other administration tools (L-39), so that
@@ -16,6 +18,8 @@ public final class ConfigurationEdit {
 
   private static final String META = "meta_attributes";
   private static final String PARAMETERS = "instance_attributes";
+  private static final List<String> REFERENCES =
+      List.of("rsc", "with-rsc", "first", "then", "template", "id-ref", "reference");
 
   private final Element configuration;
   private final ConfigurationTree tree;
@@ -195,12 +199,38 @@ public final class ConfigurationEdit {
 
   /** Changes the ID of an element and updates all references to it. */
   public ConfigurationEdit rename(String id, String newId) throws EditException {
-    new ElementRenamer(configuration, tree).rename(id, newId);
+    Element target = tree.find(id);
+    if (target == null) {
+      throw ConfigurationTree.unknownId(id);
+    }
+    tree.requireUnusedId(newId);
+    target.set("id", newId);
+    configuration.walk(element -> updateReferences(element, id, newId));
     return this;
   }
 
   /** Like {@link #delete(String)}, but modifies the given configuration in place. */
   public static void delete(Element configuration, String id) throws EditException {
     new ElementDeleter(configuration, new ConfigurationTree(configuration)).delete(id);
+  }
+
+  /** Changes the ID of an element and updates all references to it. */
+  private static void updateReferences(Element element, String id, String newId) {
+    for (String reference : REFERENCES) {
+      if (id.equals(element.get(reference))) {
+        element.set(reference, newId);
+      }
+    }
+    boolean refersById = element.is("resource_ref") || element.is("obj_ref") || element.is("role");
+    if (refersById && id.equals(element.id())) {
+      element.set("id", newId);
+    }
+    if (element.is("fencing-level")) {
+      element.set(
+          "devices",
+          Arrays.stream(element.get("devices", "").split(","))
+              .map(device -> device.strip().equals(id) ? newId : device)
+              .collect(Collectors.joining(",")));
+    }
   }
 }

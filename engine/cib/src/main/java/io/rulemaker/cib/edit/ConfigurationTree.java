@@ -13,7 +13,8 @@ public final class ConfigurationTree {
       Set.of("primitive", "group", "clone", "master", "bundle");
 
   /** The attributes with which a constraint refers to a resource. */
-  static final List<String> RESOURCE_ATTRIBUTES = List.of("rsc", "with-rsc", "first", "then");
+  public static final List<String> RESOURCE_ATTRIBUTES =
+      List.of("rsc", "with-rsc", "first", "then");
 
   private static final Set<String> REFERENCE_TAGS =
       Set.of("node", "resource_ref", "obj_ref", "role");

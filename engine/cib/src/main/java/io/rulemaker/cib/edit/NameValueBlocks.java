@@ -23,11 +23,9 @@ public final class NameValueBlocks {
    */
   public static Map<String, String> all(Element owner, String block) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (Element set : owner.children(block)) {
-      for (Element pair : set.children("nvpair")) {
-        if (pair.has("name")) {
-          values.putIfAbsent(pair.get("name"), pair.get("value", ""));
-        }
+    for (Element pair : owner.grandchildren(block, "nvpair")) {
+      if (pair.has("name")) {
+        values.putIfAbsent(pair.get("name"), pair.get("value", ""));
       }
     }
     return values;

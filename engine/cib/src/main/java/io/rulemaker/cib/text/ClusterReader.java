@@ -1,5 +1,6 @@
 package io.rulemaker.cib.text;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
@@ -134,11 +135,8 @@ public final class ClusterReader {
     String cleaned = PastedTextCleaner.clean(plain);
     String text =
         CrmshLoader.recognizes(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
-    Element cib = new Element("cib").set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
-    Element configuration = cib.add(new Element("configuration"));
-    for (String section : new String[] {"crm_config", "nodes", "resources", "constraints"}) {
-      configuration.add(new Element(section));
-    }
+    Element cib = CibDocument.empty().set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
+    Element configuration = cib.child("configuration");
     if (!CrmshLoader.recognizes(text)) {
       throw new CibException(
           "Cannot read '"
@@ -151,7 +149,7 @@ public final class ClusterReader {
     } catch (EditException e) {
       throw new CibException(name + ": " + e.getMessage(), e);
     }
-    cib.add(new Element("status"));
+
     return cib;
   }
 
