@@ -41,20 +41,18 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
               + " $value : value ), or define a function",
           global.getIdentifier());
     }
-    file.getAccumulateImports()
-        .forEach(
-            each ->
-                reject(
-                    each,
-                    "'import accumulate' is not supported; use collectList and a 'function' that"
-                        + " reduces the list"));
-    file.getEntryPointDeclarations()
-        .forEach(
-            each ->
-                reject(
-                    each,
-                    "entry points are not supported, because all facts and events arrive in the"
-                        + " default one; remove the declaration"));
+    for (BaseDescr each : file.getAccumulateImports()) {
+      reject(
+          each,
+          "'import accumulate' is not supported; use collectList and a 'function' that"
+              + " reduces the list");
+    }
+    for (BaseDescr each : file.getEntryPointDeclarations()) {
+      reject(
+          each,
+          "entry points are not supported, because all facts and events arrive in the"
+              + " default one; remove the declaration");
+    }
     if (file.getUnit() != null) {
       reject(
           file.getUnit(),

@@ -33,14 +33,10 @@ import java.util.stream.Stream;
  * Edits the Java code of a consequence or function so that expressions mean the same as in a
  * constraint: {@code ==} compares values, {@code $fact.field} reads a field, and any number can be
  * a score.
+ *
+ * @param declaredTypes the names of the types that the policy declares
  */
-final class ConsequenceAdapter {
-  private final Set<String> declaredTypes;
-
-  /** Creates an adapter for a policy that declares types of the given names. */
-  ConsequenceAdapter(Set<String> declaredTypes) {
-    this.declaredTypes = declaredTypes;
-  }
+record ConsequenceAdapter(Set<String> declaredTypes) {
 
   /** Edits a block in place. */
   void adapt(BlockStmt block, List<Parameter> parameters) {

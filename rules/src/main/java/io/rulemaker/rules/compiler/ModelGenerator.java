@@ -32,7 +32,7 @@ import org.kie.internal.builder.conf.ParallelRulesBuildThresholdOption;
 import org.kie.util.maven.support.ReleaseIdImpl;
 
 /** Runs the Drools compiler, which translates a policy into the Java source of a rule model. */
-final class ModelGenerator {
+record ModelGenerator(PackageDescr policy) {
   private static final String MODEL_SUFFIX = "OfPolicy";
 
   /** The simple name of the generated class that implements the model. */
@@ -43,8 +43,6 @@ final class ModelGenerator {
     System.setProperty("drools.dialect.java.compiler", "ECLIPSE");
   }
 
-  private final PackageDescr policy;
-
   /**
    * The output of Drools.
    *
@@ -52,10 +50,6 @@ final class ModelGenerator {
    * @param constraints the DRL text of each constraint, by its identifier in the sources
    */
   record Generated(Map<String, String> sources, Map<String, String> constraints) {}
-
-  ModelGenerator(PackageDescr policy) {
-    this.policy = policy;
-  }
 
   /** Generates the named rules, the rules that they extend, and all queries and declarations. */
   Generated generate(List<String> rules) throws Rejection {
