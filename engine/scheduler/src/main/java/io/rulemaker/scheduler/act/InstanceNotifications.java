@@ -15,27 +15,15 @@ import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 import java.util.Map;
 
-/** Creates the notify actions of a clone's instances for one task (AC-51 steps 3 to 6). */
-final class InstanceNotifications {
-  private final Cluster cluster;
-  private final Task task;
-  private final NotificationEvents.Set events;
-  private final Map<String, String> variables;
-
-  /**
-   * Creates a builder for the notifications of one task.
-   *
-   * @param events the notification pseudo-actions of the task; the pre-notification actions are
-   *     null if only post-notifications are sent
-   * @param variables the notification variables passed to the instances
-   */
-  InstanceNotifications(
-      Cluster cluster, Task task, NotificationEvents.Set events, Map<String, String> variables) {
-    this.cluster = cluster;
-    this.task = task;
-    this.events = events;
-    this.variables = variables;
-  }
+/**
+ * Creates the notify actions of a clone's instances for one task (AC-51 steps 3 to 6).
+ *
+ * @param events the notification pseudo-actions of the task; the pre-notification actions are null
+ *     if only post-notifications are sent
+ * @param variables the notification variables passed to the instances
+ */
+record InstanceNotifications(
+    Cluster cluster, Task task, NotificationEvents.Set events, Map<String, String> variables) {
 
   /**
    * Adds the notification variables to an instance's required start, stop, promote and demote

@@ -26,7 +26,7 @@ final class PrimitiveActions {
   private boolean needPromote;
   private boolean migrates;
 
-  private PrimitiveActions(Cluster cluster, Primitive resource) {
+  PrimitiveActions(Cluster cluster, Primitive resource) {
     this.cluster = cluster;
     this.resource = resource;
     this.placement = resource.placement;
@@ -35,11 +35,7 @@ final class PrimitiveActions {
   }
 
   /** Creates the actions of a primitive, which may be a clone instance or a group member. */
-  static void create(Cluster cluster, Primitive resource) {
-    new PrimitiveActions(cluster, resource).create();
-  }
-
-  private void create() {
+  void create() {
     stopDanglingMigrations();
     if (placement.restartDeferred() && current == null && placement.assigned() != null) {
       steps.perform(Task.START, true); // It would restart a dependent that cannot start (ST-28b).

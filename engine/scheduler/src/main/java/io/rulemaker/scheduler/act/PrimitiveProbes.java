@@ -20,12 +20,7 @@ import io.rulemaker.scheduler.request.Unfencing;
  * Creates the probes of individual primitives (AC-36, AC-38, AC-39). Called for every primitive on
  * every node, so the common case, in which the state is already known, must be cheap.
  */
-final class PrimitiveProbes {
-  private final Cluster cluster;
-
-  PrimitiveProbes(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record PrimitiveProbes(Cluster cluster) {
 
   /**
    * Creates a probe of a primitive on an online, clean node if a probe is needed and allowed.

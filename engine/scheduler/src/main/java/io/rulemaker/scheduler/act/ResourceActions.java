@@ -33,9 +33,9 @@ public final class ResourceActions {
 
   private static void create(Cluster cluster, Resource resource) {
     if (resource instanceof Primitive primitive) {
-      PrimitiveActions.create(cluster, primitive);
+      new PrimitiveActions(cluster, primitive).create();
     } else if (resource instanceof Group group) {
-      group.members.forEach(member -> PrimitiveActions.create(cluster, member));
+      group.members.forEach(member -> new PrimitiveActions(cluster, member).create());
       CollectiveActions.createForGroup(cluster, group);
     } else if (resource instanceof Clone clone) {
       List.copyOf(clone.instances).forEach(instance -> create(cluster, instance));

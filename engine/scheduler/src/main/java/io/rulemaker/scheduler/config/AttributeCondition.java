@@ -53,10 +53,7 @@ final class AttributeCondition {
     if (!equality && (actual == null || reference == null)) {
       return false;
     }
-    String type = condition.get("type");
-    if (type == null) {
-      type = defaultType(equality, actual, reference);
-    }
+    String type = condition.get("type", defaultType(equality, actual, reference));
     return holds(operation, compare(type.toLowerCase(Locale.ROOT), actual, reference));
   }
 

@@ -97,11 +97,9 @@ final class BundleContainer {
       }
     }
     for (BundleSpec.Port port : spec.ports) {
-      if (address != null) {
-        options.append(" -p ").append(address).append(':');
+      if (address != null || !"host".equals(spec.network)) {
+        options.append(" -p ").append(address == null ? "" : address + ":");
         options.append(port.source()).append(':').append(port.target());
-      } else if (!"host".equals(spec.network)) {
-        options.append(" -p ").append(port.source()).append(':').append(port.target());
       }
     }
     if (spec.options != null) {

@@ -164,21 +164,15 @@ final class BundleSpec {
   }
 
   private void readPort(Element mapping) {
-    String source = mapping.get("port");
-    String target = source == null ? null : mapping.get("internal-port");
-    if (source == null) {
-      source = mapping.get("range");
-    }
+    String source = mapping.get("port", mapping.get("range"));
+    String target = mapping.has("port") ? mapping.get("internal-port", source) : source;
     if (source != null && !source.isEmpty()) {
-      ports.add(new Port(source, target == null ? source : target));
+      ports.add(new Port(source, target));
     }
   }
 
   private BundleSpec readStorage() {
-    Element storage = definition.child("storage");
-    if (storage != null) {
-      storage.children("storage-mapping").forEach(this::readMount);
-    }
+    definition.childrenOf("storage", "storage-mapping").forEach(this::readMount);
     if (primitive != null) {
       mounts.add(new Mount(KEY_FILE, KEY_FILE, null, false));
       if (mounts.stream().noneMatch(mount -> mount.target().equals(LOG_TARGET))) {
@@ -190,11 +184,8 @@ final class BundleSpec {
   }
 
   private void readMount(Element mapping) {
-    String source = mapping.get("source-dir");
-    boolean perReplica = source == null;
-    if (perReplica) {
-      source = mapping.get("source-dir-root");
-    }
+    String source = mapping.get("source-dir", mapping.get("source-dir-root"));
+    boolean perReplica = !mapping.has("source-dir");
     String target = mapping.get("target-dir");
     if (source == null || target == null) {
       cluster.error(

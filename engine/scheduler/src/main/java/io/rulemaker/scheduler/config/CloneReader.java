@@ -37,17 +37,13 @@ final class CloneReader {
     return cluster.part(InstanceCounter.class, c -> new InstanceCounter());
   }
 
-  private CloneReader(Cluster cluster, ResourceConfig config) {
+  CloneReader(Cluster cluster, ResourceConfig config) {
     this.cluster = cluster;
     this.config = config;
   }
 
   /** Reads the limits and modes of a clone. Returns null if the clone is invalid. */
-  static Clone.Settings read(Cluster cluster, ResourceConfig config) {
-    return new CloneReader(cluster, config).read();
-  }
-
-  private Clone.Settings read() {
+  Clone.Settings read() {
     if (!readChild()) {
       return null;
     }

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -13,7 +14,7 @@ public final class ConfigurationReader {
 
   /** Reads options, nodes, resources, tags and topology into the cluster. */
   public static void read(Cluster cluster) {
-    OptionsReader.read(cluster);
+    new OptionsReader(cluster).read();
     NodeReader.read(cluster);
     Element section = cluster.document.configuration("resources");
     List<Element> definitions = section == null ? List.of() : section.children();
@@ -23,7 +24,7 @@ public final class ConfigurationReader {
     LauncherLinker.link(cluster);
     cluster.resources.sort(
         Comparator.comparing((Resource r) -> r.config.priority(), Comparator.reverseOrder()));
-    TagReader.read(cluster);
+    readTags(cluster);
     TopologyCheck.check(cluster);
   }
 
@@ -43,6 +44,33 @@ public final class ConfigurationReader {
                 definition,
                 "<" + definition.name() + "> is ignored because it is not a resource type",
                 "use primitive, group, clone, bundle or template");
+      }
+    }
+  }
+
+  /** Reads the {@code tags} section (CF-60). */
+  private static void readTags(Cluster cluster) {
+    Element section = cluster.document.section("tags");
+    if (section == null) {
+      return;
+    }
+    for (Element tag : section.children("tag")) {
+      if (tag.id() == null) {
+        cluster.error(
+            Code.MISSING_SETTING, tag, "the tag is ignored because it has no id", "add an id");
+        continue;
+      }
+      List<String> ids = cluster.tags.computeIfAbsent(tag.id(), id -> new ArrayList<>());
+      for (Element reference : tag.children("obj_ref")) {
+        if (reference.id() == null) {
+          cluster.error(
+              Code.MISSING_SETTING,
+              tag,
+              "the obj_ref is ignored because it has no id",
+              "specify a resource id");
+        } else if (!ids.contains(reference.id())) {
+          ids.add(reference.id());
+        }
       }
     }
   }

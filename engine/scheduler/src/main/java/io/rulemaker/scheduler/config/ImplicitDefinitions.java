@@ -18,10 +18,7 @@ final class ImplicitDefinitions {
     /** Adds a name-value pair, unless the value is null. */
     Block add(String name, String value) {
       if (value != null) {
-        xml.add(new Element("nvpair"))
-            .set("id", xml.id() + "-" + name)
-            .set("name", name)
-            .set("value", value);
+        xml.addPair(xml.id() + "-" + name, name, value);
       }
       return this;
     }

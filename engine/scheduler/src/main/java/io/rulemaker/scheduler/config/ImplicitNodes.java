@@ -90,11 +90,9 @@ final class ImplicitNodes {
    */
   private static Map<String, String> literalMeta(Element primitive) {
     Map<String, String> meta = new HashMap<>();
-    for (Element block : primitive.children("meta_attributes")) {
-      for (Element pair : block.children("nvpair")) {
-        if (pair.has("name") && pair.has("value")) {
-          meta.put(pair.get("name"), pair.get("value"));
-        }
+    for (Element pair : primitive.grandchildren("meta_attributes", "nvpair")) {
+      if (pair.has("name") && pair.has("value")) {
+        meta.put(pair.get("name"), pair.get("value"));
       }
     }
     return meta;

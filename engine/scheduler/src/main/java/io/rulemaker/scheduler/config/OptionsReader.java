@@ -22,16 +22,12 @@ public final class OptionsReader {
   private final Element section;
   private final Map<String, String> texts = new LinkedHashMap<>();
 
-  private OptionsReader(Cluster cluster) {
+  OptionsReader(Cluster cluster) {
     this.cluster = cluster;
     this.section = cluster.document.section("crm_config");
   }
 
-  static void read(Cluster cluster) {
-    new OptionsReader(cluster).read();
-  }
-
-  private void read() {
+  void read() {
     ClusterProperties.merge(cluster, texts);
     cluster.configure(
         new Options(Collections.unmodifiableMap(texts), this::problem), unfencingInUse());

@@ -41,7 +41,7 @@ public final class ResourceReader {
     if (agent == null) {
       return null;
     }
-    ResourceConfig config = ResourceSettings.read(cluster, definition, agent, null, null);
+    ResourceConfig config = new ResourceSettings(cluster, definition, agent, null, null).read();
     Primitive removed = new Primitive(lrmResource.id(), null, config);
     removed.seen.remove();
     OperationReader.read(cluster, removed);
@@ -83,7 +83,8 @@ public final class ResourceReader {
       return null;
     }
     ResourceConfig config =
-        ResourceSettings.read(cluster, definition, agent, parent, number.isEmpty() ? null : number);
+        new ResourceSettings(cluster, definition, agent, parent, number.isEmpty() ? null : number)
+            .read();
     Resource resource = create(cluster, id, parent, config);
     if (resource == null) {
       return null;
@@ -103,7 +104,7 @@ public final class ResourceReader {
       case "primitive" -> new Primitive(id, parent, config);
       case "group" -> new Group(cluster, id, parent, config);
       case "clone" -> {
-        Clone.Settings settings = CloneReader.read(cluster, config);
+        Clone.Settings settings = new CloneReader(cluster, config).read();
         yield settings == null ? null : new Clone(id, parent, config, settings);
       }
       case "bundle" -> new Bundle(id, parent, config);

@@ -22,6 +22,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Subjects;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import java.util.OptionalInt;
 /** Derives the settings of a resource from its effective meta-attributes (CF-37 to CF-43). */
 final class ResourceSettings {
   private static final String DEFAULT_APPLIES = "the default applies";
+  private static final String META = "meta_attributes";
 
   private final Cluster cluster;
   private final Element definition;
@@ -38,13 +40,13 @@ final class ResourceSettings {
   private final Map<String, String> meta;
   private final PolicySet policies;
 
-  private ResourceSettings(
+  ResourceSettings(
       Cluster cluster, Element definition, AgentName agent, Resource parent, String number) {
     this.cluster = cluster;
     this.definition = definition;
     this.agent = agent;
     this.parent = parent;
-    this.meta = MetaTable.of(cluster, definition, agent, parent, number);
+    this.meta = readMeta(number);
     String id = number == null ? definition.id() : definition.id() + ":" + number;
     this.policies = Subjects.aboutNew(cluster, id, parent);
   }
@@ -55,12 +57,7 @@ final class ResourceSettings {
    * @param definition the resource definition, with templates expanded
    * @param number the instance number; null outside clones
    */
-  static ResourceConfig read(
-      Cluster cluster, Element definition, AgentName agent, Resource parent, String number) {
-    return new ResourceSettings(cluster, definition, agent, parent, number).read();
-  }
-
-  private ResourceConfig read() {
+  ResourceConfig read() {
     boolean remoteNode = agent.isRemoteConnection() && meta.get("container") == null;
     String reconnect =
         remoteNode
@@ -267,5 +264,34 @@ final class ResourceSettings {
     return parent != null
         && meta.get(name) != null
         && Objects.equals(meta.get(name), parent.config.meta(name));
+  }
+
+  /**
+   * Returns the effective meta-attributes (CF-36), merged from these sources in order of
+   * precedence: the XML attributes, the resource's own blocks, its ancestors' blocks (nearest
+   * first), the resource defaults, and the parent's effective values. The value {@code #default} on
+   * an ancestor removes values set by nearer ancestors, but not those set on the resource itself.
+   *
+   * @param number the instance number; null outside clones
+   */
+  private Map<String, String> readMeta(String number) {
+    Map<String, String> table = new LinkedHashMap<>();
+    definition.forEachAttribute(table::putIfAbsent);
+    if (number != null) {
+      table.putIfAbsent("clone", number);
+    }
+    RuleInput input = new RuleInput(null, null, null, agent, null, null, null);
+    NvSets.merge(cluster, definition, META, input, table, null);
+    Map<String, String> inherited = new LinkedHashMap<>();
+    for (Resource ancestor = parent; ancestor != null; ancestor = ancestor.parent) {
+      NvSets.merge(cluster, ancestor.config.definition(), META, input, inherited, null);
+    }
+    inherited.forEach(table::putIfAbsent);
+    Element defaults = cluster.document.section("rsc_defaults");
+    NvSets.merge(cluster, defaults, META, input, table, null);
+    if (parent != null) {
+      parent.config.meta().forEach(table::putIfAbsent);
+    }
+    return table;
   }
 }

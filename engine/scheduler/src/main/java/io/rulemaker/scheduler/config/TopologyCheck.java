@@ -15,11 +15,7 @@ final class TopologyCheck {
   private TopologyCheck() {}
 
   static void check(Cluster cluster) {
-    Element topology = cluster.document.configuration("fencing-topology");
-    if (topology == null) {
-      return;
-    }
-    for (Element level : topology.children("fencing-level")) {
+    for (Element level : cluster.document.configured("fencing-topology", "fencing-level")) {
       long index = Integers.parse(level.get("index")).orElse(0);
       if (index < 1 || index > MAX_LEVEL) {
         cluster.error(

@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,19 +174,11 @@ public final class OrderConstraints {
 
   private static void orderHandover(
       Cluster cluster, Resource leaving, Role left, Resource entering, Role entered) {
-    for (Task leave : leavingTasks(left)) {
+    for (Task undone : enteringTasks(left)) {
       for (Task enter : enteringTasks(entered)) {
-        Orderings.store(cluster, leaving, leave, entering, enter, Kind.ANTI);
+        Orderings.store(cluster, leaving, Tasks.inverse(undone), entering, enter, Kind.ANTI);
       }
     }
-  }
-
-  private static List<Task> leavingTasks(Role role) {
-    return switch (role) {
-      case PROMOTED -> List.of(Task.DEMOTE);
-      case UNPROMOTED -> List.of(Task.STOP, Task.PROMOTE);
-      default -> List.of(Task.STOP);
-    };
   }
 
   private static List<Task> enteringTasks(Role role) {

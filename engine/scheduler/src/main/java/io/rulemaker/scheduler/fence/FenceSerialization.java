@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.fence;
 
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
@@ -22,7 +23,6 @@ final class FenceSerialization {
 
   private final List<Action> shutdowns = new ArrayList<>();
   private Action controllerAction;
-  private boolean controllerShutsDown;
 
   FenceSerialization(Cluster cluster) {
     this.cluster = cluster;
@@ -44,7 +44,6 @@ final class FenceSerialization {
   void shutdown(Action shutdown) {
     if (shutdown.node() == cluster.dc()) {
       controllerAction = shutdown;
-      controllerShutsDown = true;
     } else {
       shutdowns.add(shutdown);
     }
@@ -55,7 +54,7 @@ final class FenceSerialization {
     if (controllerAction == null) {
       return;
     }
-    if (controllerShutsDown) {
+    if (controllerAction.is(Task.DO_SHUTDOWN)) {
       shutdowns.forEach(shutdown -> Orderings.link(shutdown, controllerAction, Kind.ORDER));
     }
     fencings.forEach(fencing -> Orderings.link(fencing, controllerAction, Kind.ORDER));

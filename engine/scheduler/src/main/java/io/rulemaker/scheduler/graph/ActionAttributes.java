@@ -20,14 +20,10 @@ public final class ActionAttributes {
   /** The feature set version passed to agents and nodes. */
   private static final String FEATURE_SET = "3.20.0";
 
-  private final Cluster cluster;
-
-  ActionAttributes(Cluster cluster) {
-    this.cluster = cluster;
-  }
+  private ActionAttributes() {}
 
   /** Returns the agent and operation parameters, by name. */
-  SortedMap<String, String> parameters(Action action) {
+  static SortedMap<String, String> parameters(Cluster cluster, Action action) {
     SortedMap<String, String> parameters = new TreeMap<>(action.parameters());
     if (action.resource instanceof Primitive primitive) {
       Parameters.of(cluster, primitive, action.node()).forEach(parameters::putIfAbsent);
@@ -39,35 +35,25 @@ public final class ActionAttributes {
     return parameters;
   }
 
-  /** Returns the meta-attributes, by name. */
+  /** Returns the operation's meta-attributes and those that describe its resource and node. */
   static SortedMap<String, String> meta(Action action) {
-    Node node = ActionRecords.includesNode(action) ? action.node() : null;
-    SortedMap<String, String> meta = meta(action.meta, action.resource, node);
-    if (action.resource != null && action.node() != null && action.node().isGuest()) {
-      addGuest(action, meta);
-    }
-    return meta;
-  }
-
-  /**
-   * Returns an operation's meta-attributes, plus the meta-attributes that describe its resource and
-   * node. The resource and the node may be null.
-   */
-  private static SortedMap<String, String> meta(
-      Map<String, String> operation, Resource resource, Node node) {
     SortedMap<String, String> meta = new TreeMap<>();
-    operation.forEach(
+    action.meta.forEach(
         (name, value) -> {
           if (name.indexOf('#') < 0 && name.indexOf(':') < 0) {
             meta.put(name.replace('-', '_'), value);
           }
         });
-    for (Resource r = resource; r != null; r = r.parent) {
+    for (Resource r = action.resource; r != null; r = r.parent) {
       addHierarchyAttributes(r, meta);
     }
-    if (node != null) {
+    Node node = action.node();
+    if (ActionRecords.includesNode(action)) {
       meta.put("on_node", node.name);
       meta.put("on_node_uuid", node.id);
+    }
+    if (action.resource != null && node != null && node.isGuest()) {
+      addGuest(action, meta);
     }
     return meta;
   }

@@ -14,14 +14,7 @@ import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
 
 /** Builds the action records that make up a transition (OG-44, OG-45). */
-final class ActionRecords {
-  private final Cluster cluster;
-  private final ActionAttributes attributes;
-
-  ActionRecords(Cluster cluster) {
-    this.cluster = cluster;
-    this.attributes = new ActionAttributes(cluster);
-  }
+record ActionRecords(Cluster cluster) {
 
   /** Returns the complete record needed to execute an action. */
   GraphAction full(Action action) {
@@ -32,7 +25,7 @@ final class ActionRecords {
         !action.pseudo() && action.resource instanceof Primitive primitive
             ? instance(primitive)
             : null,
-        attributes.parameters(action),
+        ActionAttributes.parameters(cluster, action),
         ActionAttributes.meta(action),
         locked ? action.resource.placement.lock().since() : 0,
         AffectedNodes.downed(action),

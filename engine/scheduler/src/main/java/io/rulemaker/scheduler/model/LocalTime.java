@@ -24,8 +24,7 @@ public final class LocalTime {
     Element section = document.section("crm_config");
     return section == null
         ? Optional.empty()
-        : section.children("cluster_property_set").stream()
-            .flatMap(set -> set.children("nvpair").stream())
+        : section.grandchildren("cluster_property_set", "nvpair").stream()
             .filter(pair -> OPTION.equals(pair.get("name")))
             .flatMap(pair -> parse(pair.get("value")).stream())
             .findFirst();

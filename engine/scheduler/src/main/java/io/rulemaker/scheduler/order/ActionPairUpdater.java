@@ -12,18 +12,12 @@ import java.util.Collections;
  * Applies one ordering kind to the flags of its two actions (OG-28, OG-32, OG-33). Flags change in
  * only one direction here: optional becomes required, and runnable becomes unrunnable.
  */
-final class ActionPairUpdater {
+record ActionPairUpdater(Changes changes) {
   /** Result bit: the flags of {@code first} changed. */
   static final int FIRST = 1;
 
   /** Result bit: the flags of {@code then} changed. */
   static final int THEN = 2;
-
-  private final Changes changes;
-
-  ActionPairUpdater(Changes changes) {
-    this.changes = changes;
-  }
 
   /**
    * Applies one ordering kind to a pair of actions.

@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.order;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionKey;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.KeyedActions;
 import io.rulemaker.scheduler.model.Node;
@@ -64,5 +65,26 @@ final class Collectives {
     boolean startsGroup = action.resource instanceof Group && action.is(Task.START);
     Node ofMembers = startsGroup ? Instances.onlyAssigned(action.resource) : null;
     return ofMembers == null ? action.node() : ofMembers;
+  }
+
+  /**
+   * Maps a collective's action to its completion event, such as {@code start} to {@code running}.
+   * Other resources wait for the completion event (OG-23, CL-39). Results are cached, because no
+   * actions are created in this phase.
+   */
+  static Action completion(Action action) {
+    Task completed = Tasks.completed(action.task());
+    if (completed == null || action.intervalMs > 0) {
+      return action;
+    }
+    Resource resource = action.resource;
+    String prefix = notifies(resource) ? "confirmed-post_notify_" : "";
+    KeyedActions found = resource.plan.keyed(ActionKey.text(resource.id, prefix + completed, 0));
+    Action newest = found == null ? null : found.newestOn(null);
+    return newest == null ? action : newest;
+  }
+
+  private static boolean notifies(Resource resource) {
+    return resource.notifies() && (resource.hasInstances() || resource.enclosingBundle() != null);
   }
 }

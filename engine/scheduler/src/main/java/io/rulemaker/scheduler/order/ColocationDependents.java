@@ -20,16 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Blocks resources that must be colocated with a resource that cannot run (OG-19, CL-27). */
-final class ColocationDependents {
-  private final Cluster cluster;
-  private final Propagation propagation;
-  private final Changes changes;
-
-  ColocationDependents(Cluster cluster, Propagation propagation, Changes changes) {
-    this.cluster = cluster;
-    this.propagation = propagation;
-    this.changes = changes;
-  }
+record ColocationDependents(Cluster cluster, Propagation propagation, Changes changes) {
 
   /**
    * Blocks the dependents that the policies select if the action is an unrunnable start or

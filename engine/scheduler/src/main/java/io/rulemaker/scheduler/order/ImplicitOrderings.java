@@ -16,18 +16,23 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.relate.CloneSetting;
 import io.rulemaker.rules.relate.Interleave;
 import io.rulemaker.rules.relate.ResourceLifecycle;
+import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Bundle.Replica;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.ImpliedOrder;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.Placement;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.place.ImplicitColocations;
+import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
 import java.util.List;
@@ -86,7 +91,7 @@ public final class ImplicitOrderings {
     // A required probe cancels the deletion of the resource's history on the same node.
     order(x, Task.LRM_DELETE, x, Task.MONITOR, SAME_NODE | CANCEL_FIRST);
     Unfencing.addImplicit(cluster, x);
-    CapacityOrderings.add(cluster, x);
+    addCapacity(x);
     if (x.launcher() != null) {
       addLaunched(x, x.launcher());
     }
@@ -273,5 +278,28 @@ public final class ImplicitOrderings {
     if (replica.connection() != null) {
       addAll(replica.connection());
     }
+  }
+
+  /** Orders stops before the starts and migrations that need the freed capacity (OG-13.5). */
+  private void addCapacity(Primitive primitive) {
+    if (primitive.config.utilization().isEmpty()
+        || cluster.options().placementStrategy == Placement.DEFAULT) {
+      return;
+    }
+    for (Node node : primitive.seen.activeOn) {
+      Orderings.store(cluster, primitive, Task.STOP, capacityFreed(node), Kind.LOAD);
+    }
+    for (Node node : primitive.placement.allowed()) {
+      Action freed = capacityFreed(node);
+      Orderings.store(cluster, freed, primitive, Task.START, Kind.LOAD);
+      Orderings.store(cluster, freed, primitive, Task.MIGRATE_TO, Kind.LOAD);
+    }
+  }
+
+  private Action capacityFreed(Node node) {
+    Action freed = ActionFactory.pseudo(cluster, "load_stopped_" + node.name);
+    freed.require();
+    freed.adopt(node);
+    return freed;
   }
 }

@@ -8,7 +8,9 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayDeque;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +27,7 @@ final class Propagation {
   private static final int MAX_DEPTH = 250;
 
   private final Changes changes = new Changes();
-  private final CompletionEvents completion = new CompletionEvents();
+  private final Map<Action, Action> completions = new IdentityHashMap<>();
   private final LinkEffects effects;
   private final ColocationDependents dependents;
   private final ArrayDeque<Runnable> deferredUpdates = new ArrayDeque<>();
@@ -163,7 +165,10 @@ final class Propagation {
     }
     boolean firstChanged = cancelFirst(link, first, then);
     boolean thenChanged;
-    Action substitute = affectsOtherResources(first, then) ? completion.of(first) : first;
+    Action substitute =
+        first.isCollective() && affectsOtherResources(first, then)
+            ? completions.computeIfAbsent(first, Collectives::completion)
+            : first;
     if (substitute == first) {
       int changed = effects.apply(link, then, firstNode, thenNode);
       firstChanged |= (changed & ActionPairUpdater.FIRST) != 0;

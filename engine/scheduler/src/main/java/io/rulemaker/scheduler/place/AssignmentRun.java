@@ -23,7 +23,6 @@ final class AssignmentRun implements AutoCloseable {
   final ScoreListener scores;
   final PlacementRecorder recorder;
   final NodeAttributeResolver attributes;
-  final ScoreTables tables;
   final ColocationEffects effects;
 
   /**
@@ -44,7 +43,6 @@ final class AssignmentRun implements AutoCloseable {
     this.scores = scores;
     this.recorder = cluster.placementRecorder;
     this.attributes = new NodeAttributeResolver(cluster);
-    this.tables = new ScoreTables(scores);
     this.effects = new ColocationEffects(this);
     this.primitives = new PrimitiveAssignment(this);
     this.bundles = new BundleAssignment(this);
@@ -169,5 +167,18 @@ final class AssignmentRun implements AutoCloseable {
    */
   boolean isFirstReport(String key) {
     return reported.add(key);
+  }
+
+  /**
+   * Reports the scores of a resource and its descendants, except removed ones (PL-51, CL-43,
+   * BR-24).
+   */
+  void reportScores(String phase, Resource resource) {
+    if (scores == ScoreListener.NONE || resource.seen.removed()) {
+      return;
+    }
+    NodeTable table = resource.placement.allowed();
+    table.forEach(node -> scores.allocation(phase, resource, node, table.score(node)));
+    resource.children().forEach(child -> reportScores(phase, child));
   }
 }

@@ -14,18 +14,12 @@ import io.rulemaker.scheduler.model.Resource;
  * Assigns the components of a bundle (BR-12). Every call repeats the assignment and reports the
  * scores again, but components that are already assigned keep their nodes.
  */
-final class BundleAssignment {
+record BundleAssignment(AssignmentRun run) {
   private static final String NESTED = "#replica-remote-with-host-remote";
-
-  private final AssignmentRun run;
-
-  BundleAssignment(AssignmentRun run) {
-    this.run = run;
-  }
 
   void assign(Bundle bundle, Node prefer, boolean last) {
     boolean outermost = run.assigning.add(bundle);
-    run.tables.ofTree(ScoreTables.BUNDLE, bundle);
+    run.reportScores("pcmk__bundle_assign", bundle);
     StableMergeSort.sort(bundle.containers, new InstanceOrder(run, bundle));
     new InstancePlacement(run, bundle, bundle.replicas.size()).placeAll();
     for (Bundle.Replica replica : bundle.replicas) {

@@ -26,7 +26,7 @@ final class CloneAssignment {
     for (Colocation by : clone.placement.primaryColocations) {
       PreferenceMerge.addDependent(run, clone, by, true);
     }
-    run.tables.ofTree(ScoreTables.CLONE, clone);
+    run.reportScores("pcmk__clone_assign", clone);
     StableMergeSort.sort(clone.instances, new InstanceOrder(run, clone));
     new InstancePlacement(run, clone, clone.settings.max()).placeAll();
     run.afterInstances(clone);

@@ -36,7 +36,15 @@ final class ColocationConstraints {
    * @param score the colocation score between members of the set
    */
   private record ColocationSet(
-      List<Resource> members, RoleFilter role, boolean sequential, boolean reversed, int score) {}
+      List<Resource> members, RoleFilter role, boolean sequential, boolean reversed, int score) {
+    /**
+     * Returns the members that face an adjacent set: of a sequential set, only the one at {@code
+     * end}.
+     */
+    List<Resource> boundary(int end) {
+      return sequential && !members.isEmpty() ? List.of(members.get(end)) : members;
+    }
+  }
 
   void read(Element element) {
     constraint = element;
@@ -142,20 +150,11 @@ final class ColocationConstraints {
    * member is used as a dependent, and only its last member as a primary.
    */
   private void addBetweenSets(ColocationSet dependents, ColocationSet primaries, int score) {
-    for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {
-      for (Resource primary : primaries.sequential() ? last(primaries) : primaries.members()) {
+    for (Resource dependent : dependents.boundary(0)) {
+      for (Resource primary : primaries.boundary(primaries.members().size() - 1)) {
         add(dependent, dependents.role(), primary, primaries.role(), score, dependent);
       }
     }
-  }
-
-  private static List<Resource> first(ColocationSet set) {
-    return set.members().isEmpty() ? List.of() : set.members().subList(0, 1);
-  }
-
-  private static List<Resource> last(ColocationSet set) {
-    int size = set.members().size();
-    return set.members().subList(Math.max(0, size - 1), size);
   }
 
   /**

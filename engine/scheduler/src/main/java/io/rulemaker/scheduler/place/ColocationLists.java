@@ -36,13 +36,12 @@ public final class ColocationLists {
   private ColocationLists() {}
 
   private static int rankOfVariant(Resource resource) {
-    if (resource instanceof Bundle) {
-      return 0;
-    }
-    if (resource instanceof Clone) {
-      return resource.config.promotable() ? 1 : 2;
-    }
-    return resource instanceof Group ? 3 : 4;
+    return switch (resource.kind()) {
+      case BUNDLE -> 0;
+      case CLONE -> resource.config.promotable() ? 1 : 2;
+      case GROUP -> 3;
+      case PRIMITIVE -> 4;
+    };
   }
 
   /**

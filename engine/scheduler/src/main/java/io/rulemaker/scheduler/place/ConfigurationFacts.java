@@ -19,22 +19,14 @@ import java.util.function.Predicate;
  * Builds the facts about the configuration of resources. A setting yields one fact for the resource
  * on which it is configured, and facts marked {@code implied} for the other resources that it
  * affects.
+ *
+ * @param wanted the types of facts that are needed; others may be skipped
+ * @param facts the list to append to
  */
-final class ConfigurationFacts {
+record ConfigurationFacts(
+    Cluster cluster, Predicate<Class<? extends Record>> wanted, List<Object> facts) {
   /** The meta-attribute that holds the number of an instance. */
   private static final String INSTANCE_NUMBER = "clone";
-
-  private final Cluster cluster;
-  private final Predicate<Class<? extends Record>> wanted;
-  private final List<Object> facts;
-
-  /** Creates a builder that appends to {@code facts} and may skip types not in {@code wanted}. */
-  ConfigurationFacts(
-      Cluster cluster, Predicate<Class<? extends Record>> wanted, List<Object> facts) {
-    this.cluster = cluster;
-    this.wanted = wanted;
-    this.facts = facts;
-  }
 
   /** Adds the facts of one resource, without its descendants. */
   void add(Resource resource) {

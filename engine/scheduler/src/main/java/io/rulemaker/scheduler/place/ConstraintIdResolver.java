@@ -11,12 +11,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Resolves the ids in constraints to resources, expanding templates and tags (CF-60). */
-final class ConstraintIdResolver {
-  private final Cluster cluster;
-
-  ConstraintIdResolver(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record ConstraintIdResolver(Cluster cluster) {
 
   /** Returns the resource with an id; reports an error and returns null if there is none. */
   Resource one(Element constraint, String id) {

@@ -74,9 +74,9 @@ public final class Constraints {
   }
 
   private void readOrderings() {
-    elements(cluster).stream()
-        .filter(each -> each.is("rsc_order"))
-        .forEach(each -> OrderConstraints.read(cluster, each));
+    for (Element order : cluster.document.configured("constraints", "rsc_order")) {
+      OrderConstraints.read(cluster, order);
+    }
   }
 
   private void applyConclusions(Conclusions conclusions) {

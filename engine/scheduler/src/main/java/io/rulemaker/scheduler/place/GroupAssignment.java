@@ -26,7 +26,7 @@ final class GroupAssignment {
     if (!run.assigning.add(group)) {
       return null;
     }
-    run.tables.ofTree(ScoreTables.GROUP, group);
+    run.reportScores("pcmk__group_assign", group);
     for (Primitive member : group.members) {
       run.assign(member, prefer, last);
     }

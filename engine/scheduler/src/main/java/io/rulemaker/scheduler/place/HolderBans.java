@@ -136,10 +136,7 @@ public record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnf
       Node node = instance.currentNode();
       if (!resource.seen.active()) {
         instance.placement.deferRestart();
-      } else if (isHealthy(instance)
-          && node.available()
-          && instance.placement.allowed().contains(node)
-          && instance.placement.allowed().score(node) >= 0) {
+      } else if (isHealthy(instance) && instance.placement.allowed().isUsable(node)) {
         pin(cluster, instance);
         if (instance.role() == Role.PROMOTED && instance.enclosingClone() != null) {
           vetoPromotions(instance.enclosingClone());

@@ -16,16 +16,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Applies colocations whose primary is a clone or a bundle (CL-24, CL-25, BR-16). */
-final class InstanceColocation {
-  private final AssignmentRun run;
-  private final ColocationEffects effects;
-  private final PromotionEffects promotion;
-
-  InstanceColocation(AssignmentRun run, ColocationEffects effects, PromotionEffects promotion) {
-    this.run = run;
-    this.effects = effects;
-    this.promotion = promotion;
-  }
+record InstanceColocation(
+    AssignmentRun run, ColocationEffects effects, PromotionEffects promotion) {
 
   void apply(Primitive dependent, Clone clone, Colocation by) {
     if (clone.config.promotable() && by.primaryRole() != Role.UNKNOWN) {

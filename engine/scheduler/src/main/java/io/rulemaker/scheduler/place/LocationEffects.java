@@ -14,12 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Applies location preferences to the scores of a resource and its descendants (PL-11, PL-12). */
-final class LocationEffects {
-  private final PlacementRecorder recorder;
-
-  LocationEffects(PlacementRecorder recorder) {
-    this.recorder = recorder;
-  }
+record LocationEffects(PlacementRecorder recorder) {
 
   void apply(LocationPreference location) {
     apply(location.resource(), location);

@@ -39,7 +39,7 @@ public final class NodeCriteria {
 
   public static void apply(Cluster cluster) {
     applyLocations(cluster);
-    ShutdownLocking.apply(cluster);
+    new ShutdownLocking(cluster, new ConclusionApplier(cluster)).apply();
     ConclusionApplier applier = new ConclusionApplier(cluster);
     apply(cluster, cluster.placeConclusions, applier);
     applyCustom(cluster, cluster.userConclusions, applier);

@@ -77,8 +77,7 @@ public final class PermanentBans {
    * Returns whether any location constraint may apply to a top-level resource or its descendants.
    */
   private boolean mayBeConstrained(Resource root) {
-    return Constraints.elements(observed).stream()
-        .filter(constraint -> constraint.is("rsc_location"))
+    return observed.document.configured("constraints", "rsc_location").stream()
         .anyMatch(location -> mayReferTo(location.get("rsc"), root));
   }
 

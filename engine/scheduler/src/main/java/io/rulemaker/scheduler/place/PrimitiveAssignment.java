@@ -40,7 +40,7 @@ final class PrimitiveAssignment {
     }
     applyColocations(resource);
     applyRole(resource);
-    run.tables.of(ScoreTables.PRIMITIVE, resource);
+    run.reportScores("pcmk__primitive_assign", resource);
     choose(resource, prefer, last);
     run.assigning.remove(resource);
     if (resource.connectsTo() != null) {

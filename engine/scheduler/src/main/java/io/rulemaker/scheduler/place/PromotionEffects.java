@@ -10,12 +10,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 
 /** Applies colocations to the promotion priority of an assigned instance (CL-31, CL-32). */
-final class PromotionEffects {
-  private final AssignmentRun run;
-
-  PromotionEffects(AssignmentRun run) {
-    this.run = run;
-  }
+record PromotionEffects(AssignmentRun run) {
 
   /** Applies a colocation with a primitive primary (CL-31). */
   void applyPrimitive(Primitive dependent, Primitive primary, Colocation by) {

@@ -13,23 +13,15 @@ import io.rulemaker.scheduler.status.ShutdownLocks;
 import java.util.Comparator;
 
 /** Applies and releases shutdown locks (K-2 to K-4); see {@link Lock}. */
-final class ShutdownLocking {
-  private final Cluster cluster;
-  private final ConclusionApplier applier;
+record ShutdownLocking(Cluster cluster, ConclusionApplier applier) {
 
-  private ShutdownLocking(Cluster cluster) {
-    this.cluster = cluster;
-    this.applier = new ConclusionApplier(cluster);
-  }
-
-  static void apply(Cluster cluster) {
-    ShutdownLocking locking = new ShutdownLocking(cluster);
+  void apply() {
     cluster.placeConclusions.of(ShutdownLockVoid.class).stream()
         .sorted(Comparator.comparing(ShutdownLockVoid::resource))
-        .forEach(locking::release);
+        .forEach(this::release);
     cluster.placeConclusions.of(ShutdownLock.class).stream()
         .sorted(Comparator.comparing(ShutdownLock::resource).thenComparing(ShutdownLock::node))
-        .forEach(locking::lock);
+        .forEach(this::lock);
   }
 
   /** Releases a recorded lock and clears it from the CIB. */

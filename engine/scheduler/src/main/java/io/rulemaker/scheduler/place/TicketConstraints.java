@@ -12,16 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Parses {@code <rsc_ticket>} (T-2) into one fact per affected primitive. */
-final class TicketConstraints {
-  private final Cluster cluster;
-  private final ConstraintIdResolver names;
-  private final PlaceFacts facts;
-
-  TicketConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
-    this.cluster = cluster;
-    this.names = names;
-    this.facts = facts;
-  }
+record TicketConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
 
   void read(Element constraint) {
     List<Element> sets = constraint.children("resource_set");

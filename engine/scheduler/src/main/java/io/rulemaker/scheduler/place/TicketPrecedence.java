@@ -21,23 +21,13 @@ import java.util.function.Predicate;
  * Another site may start the resource as soon as it gets the ticket, so the ticket's {@code
  * loss-policy} must take precedence.
  */
-final class TicketPrecedence {
+record TicketPrecedence(Cluster cluster, Conclusions builtIn, Conclusions user) {
   private static final Set<String> LOSS_SOURCES =
       Set.of("__loss_of_ticket__", "__ticket_standby__", "__stateful_without_ticket__");
 
-  private final Cluster cluster;
-  private final Conclusions builtIn;
-  private final Conclusions user;
-
-  private TicketPrecedence(Cluster cluster) {
-    this.cluster = cluster;
-    this.builtIn = cluster.placeConclusions;
-    this.user = cluster.userConclusions;
-  }
-
   static void apply(Cluster cluster) {
     if (!cluster.tickets.isEmpty()) {
-      new TicketPrecedence(cluster).apply();
+      new TicketPrecedence(cluster, cluster.placeConclusions, cluster.userConclusions).apply();
     }
   }
 

@@ -141,17 +141,12 @@ public final class ConfiguredPolicies {
 
   /** Adds a policy to a configuration, replacing any policy with the same name. */
   public static void put(Element configuration, PolicySource policy) {
-    store(configuration, policy);
-  }
-
-  private static Element store(Element configuration, PolicySource policy) {
     Element section = configuration.getOrCreateChild(SECTION);
     Element same = section.child(POLICY, "id", policy.file());
     Element target = same == null ? section.add(new Element(POLICY)) : same;
     if (!source(target).equals(policy)) {
       target.set("id", policy.file()).set(TEXT, policy.text()).set(RESTORED, null);
     }
-    return target;
   }
 
   /** Restores the active policies of an earlier version, and exempts them from validation. */
@@ -159,7 +154,8 @@ public final class ConfiguredPolicies {
     List<PolicySource> current = in(configuration);
     if (!current.equals(policies)) {
       current.forEach(policy -> remove(configuration, policy.file()));
-      policies.forEach(policy -> store(configuration, policy).set(RESTORED, "true"));
+      policies.forEach(policy -> put(configuration, policy));
+      configuration.childrenOf(SECTION, POLICY).forEach(each -> each.set(RESTORED, "true"));
     }
   }
 

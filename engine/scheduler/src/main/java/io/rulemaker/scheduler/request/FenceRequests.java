@@ -3,7 +3,9 @@ package io.rulemaker.scheduler.request;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.fence.CanBeFenced;
+import io.rulemaker.rules.fence.DelayFencing;
 import io.rulemaker.rules.fence.FenceTarget;
+import io.rulemaker.rules.fence.PriorityDelayTarget;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -16,6 +18,8 @@ import java.util.Set;
 
 /** Marks nodes for fencing and creates fencing operations (ST-10, ST-11, F-8 to F-14). */
 public final class FenceRequests {
+  private static final String PRIORITY_DELAY = "priority_fencing_delay";
+
   private FenceRequests() {}
 
   /**
@@ -79,7 +83,7 @@ public final class FenceRequests {
       fencing.meta.put("stonith_action", task);
       devicesChanged = DeviceDigests.compare(cluster, fencing);
     }
-    PriorityDelay.update(cluster, fencing, priorityDelay);
+    updatePriorityDelay(cluster, fencing, priorityDelay);
     if ((!optional || devicesChanged) && canFence(cluster, node)) {
       fencing.require();
     }
@@ -134,5 +138,46 @@ public final class FenceRequests {
     return remote.connection() != null
         && remote.connection().placement.allowed().present().stream()
             .anyMatch(host -> !host.online());
+  }
+
+  /**
+   * Sets or recomputes the priority fencing delay, which gives the node with the higher-priority
+   * resources a head start in a fencing race between two halves of a cluster (F-24).
+   *
+   * @param eligible whether the node is being fenced because it left the cluster; once eligible, an
+   *     operation remains eligible
+   */
+  private static void updatePriorityDelay(Cluster cluster, Action fencing, boolean eligible) {
+    long delayMs = cluster.options().priorityFencingDelayMs;
+    if (delayMs <= 0 || !(eligible || fencing.meta.containsKey(PRIORITY_DELAY))) {
+      return;
+    }
+    PriorityDelayTarget target = describe(cluster, fencing.node());
+    boolean delayed =
+        !Subjects.about(cluster, fencing.node())
+            .ask(Phase.FENCE, target, DelayFencing.class)
+            .isEmpty();
+    fencing.meta.put(PRIORITY_DELAY, Long.toString(delayed ? delayMs / 1000 : 0));
+  }
+
+  private static PriorityDelayTarget describe(Cluster cluster, Node target) {
+    int members = 0;
+    int online = 0;
+    int highest = Integer.MIN_VALUE;
+    int lowest = Integer.MAX_VALUE;
+    for (Node node : cluster.nodes) {
+      if (!node.remote) {
+        members++;
+        online += node.online() ? 1 : 0;
+        highest = Math.max(highest, node.prioritySum());
+        lowest = Math.min(lowest, node.prioritySum());
+      }
+    }
+    return new PriorityDelayTarget(
+        !target.remote,
+        target.online(),
+        online <= members / 2,
+        highest == lowest,
+        target.prioritySum() == highest);
   }
 }

@@ -15,14 +15,8 @@ import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
 
 /** Requests a restart, reload or cancellation if an operation's definition changed (AC-25). */
-final class DefinitionCheck {
+record DefinitionCheck(Cluster cluster) {
   private static final String REASON = "resource definition change";
-
-  private final Cluster cluster;
-
-  DefinitionCheck(Cluster cluster) {
-    this.cluster = cluster;
-  }
 
   /** Checks an operation now, or defers the check if its parameters depend on the assignment. */
   void check(Primitive resource, Node node, OperationEntry entry) {

@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailureAttributes;
 import io.rulemaker.scheduler.model.FailureAttributes.Failures;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class FailCounts {
     }
     if (resource.seen.failureTimeoutMs() > 0
         && resource instanceof Primitive primitive
-        && BlockedFailures.hasBlockedFailure(cluster, primitive, node, entry)) {
+        && hasBlockedFailure(cluster, primitive, node, entry)) {
       resource.seen.preventFailureExpiry();
     }
     return effective && expired(cluster, resource, failures) ? 0 : failures.count();
@@ -70,5 +71,47 @@ public final class FailCounts {
     }
     String name = resource.historyId();
     return resource.isUnique() ? records.of(name) : records.forAnyInstance(name);
+  }
+
+  /**
+   * Returns whether an operation with {@code on-fail="block"} has failed on the node. Such a
+   * failure never expires (ST-41).
+   *
+   * @param only the single history entry to check; null to check all entries on the node
+   */
+  private static boolean hasBlockedFailure(
+      Cluster cluster, Primitive resource, Node node, OperationEntry only) {
+    if (resource.operations.stream().noneMatch(FailCounts::blocks)) {
+      return false;
+    }
+    List<OperationEntry> entries =
+        only != null
+            ? List.of(only)
+            : HistoryIndex.of(cluster).operations(resource.historyId(), node.name);
+    return entries.stream().anyMatch(entry -> isBlocked(resource, entry));
+  }
+
+  private static boolean blocks(OperationDefinition definition) {
+    return "block".equals(definition.xml().get("on-fail"));
+  }
+
+  private static boolean isBlocked(Primitive resource, OperationEntry entry) {
+    for (OperationDefinition definition : resource.operations) {
+      if (blocks(definition)
+          && entry.operation().equals(definition.name())
+          && entry.intervalMs() == definition.intervalMs()
+          && isFailure(resource.historyId(), entry)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isFailure(String name, OperationEntry entry) {
+    if ((name + "_last_failure_0").equals(entry.id())) {
+      return true;
+    }
+    String ownId = name + "_" + entry.operation() + "_" + entry.intervalMs();
+    return ownId.equals(entry.id()) && entry.exitCode() != entry.expected();
   }
 }

@@ -13,18 +13,8 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 
 /** Applies the effects of a failed operation to its resource (ST-30, ST-31). */
-final class FailedOperationHandler {
-
-  private final Cluster cluster;
-  private final SuccessfulOperationHandler successes;
-  private final MigrationHistory migrations;
-
-  FailedOperationHandler(
-      Cluster cluster, SuccessfulOperationHandler successes, MigrationHistory migrations) {
-    this.cluster = cluster;
-    this.successes = successes;
-    this.migrations = migrations;
-  }
+record FailedOperationHandler(
+    Cluster cluster, SuccessfulOperationHandler successes, MigrationHistory migrations) {
 
   void apply(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();

@@ -17,12 +17,7 @@ import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.ActionFactory;
 
 /** Determines when failures expire and which fail counts are cleared as a result (ST-43, ST-44). */
-final class FailureExpiry {
-  private final Cluster cluster;
-
-  FailureExpiry(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record FailureExpiry(Cluster cluster) {
 
   /**
    * Returns whether the operation's result has expired. Also schedules clearing of the fail count

@@ -97,9 +97,7 @@ final class FailureReactions {
     for (int i = containersToStop.size() - 1; i >= 0; i--) {
       Resource container = containersToStop.get(i);
       Node node = container.currentNode();
-      if (node != null) {
-        ActionFactory.request(cluster, container, Task.STOP, node, false);
-      }
+      stopIf(node != null, container, node);
     }
   }
 }

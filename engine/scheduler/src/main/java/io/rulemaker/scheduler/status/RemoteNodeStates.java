@@ -12,12 +12,7 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.List;
 
 /** Determines the state of remote, guest and bundle nodes (ST-13, ST-14, BR-30, BR-31). */
-final class RemoteNodeStates {
-  private final Cluster cluster;
-
-  RemoteNodeStates(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record RemoteNodeStates(Cluster cluster) {
 
   /** Derives a node's state from its connection and launcher (ST-13, BR-31, F-9). */
   void deriveState(Node node) {

@@ -16,14 +16,7 @@ import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 
 /** Updates a resource's state once its history on a node has been replayed (chapter 02 §10). */
-final class ResourceState {
-  private final Cluster cluster;
-  private final FailureReactions reactions;
-
-  ResourceState(Cluster cluster, FailureReactions reactions) {
-    this.cluster = cluster;
-    this.reactions = reactions;
-  }
+record ResourceState(Cluster cluster, FailureReactions reactions) {
 
   void conclude(ResourceHistory history) {
     Primitive resource = history.resource;

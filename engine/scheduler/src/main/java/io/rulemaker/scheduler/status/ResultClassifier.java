@@ -14,13 +14,7 @@ import io.rulemaker.scheduler.request.FenceRequests;
  * Classifies recorded results (ST-27, ST-29). Agents report state rather than success: "not
  * running" is a normal result for a probe but a failure for a recurring monitor.
  */
-final class ResultClassifier {
-
-  private final Cluster cluster;
-
-  ResultClassifier(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record ResultClassifier(Cluster cluster) {
 
   /** Classifies an operation and updates the history state according to its result. */
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {

@@ -9,15 +9,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.ActionFactory;
 
 /** Applies the effects of successful and pending operations to a resource (ST-33 to ST-36). */
-final class SuccessfulOperationHandler {
-
-  private final Cluster cluster;
-  private final MigrationHistory migrations;
-
-  SuccessfulOperationHandler(Cluster cluster, MigrationHistory migrations) {
-    this.cluster = cluster;
-    this.migrations = migrations;
-  }
+record SuccessfulOperationHandler(Cluster cluster, MigrationHistory migrations) {
 
   /** Applies an operation that counts as successful (ST-33). */
   void apply(ResourceHistory history, OperationOutcome outcome) {

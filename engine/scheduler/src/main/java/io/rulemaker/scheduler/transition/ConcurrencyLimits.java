@@ -34,7 +34,7 @@ public final class ConcurrencyLimits {
 
   /** Returns whether an action must wait for the batch limit or for the limit of its node. */
   boolean isFullFor(GraphAction action) {
-    return total >= batch || count(jobsByNode, action.node()) >= nodeJobs;
+    return total >= batch || jobsByNode.getOrDefault(action.node(), 0) >= nodeJobs;
   }
 
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
@@ -43,8 +43,9 @@ public final class ConcurrencyLimits {
       return false;
     }
     if (isMigration(action)
-        && (count(migrationsByNode, action.meta().get("migrate_source")) >= migrations
-            || count(migrationsByNode, action.meta().get("migrate_target")) >= migrations)) {
+        && (migrationsByNode.getOrDefault(action.meta().get("migrate_source"), 0) >= migrations
+            || migrationsByNode.getOrDefault(action.meta().get("migrate_target"), 0)
+                >= migrations)) {
       return false;
     }
     change(action, 1);
@@ -66,10 +67,6 @@ public final class ConcurrencyLimits {
 
   private static boolean isMigration(GraphAction action) {
     return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
-  }
-
-  private static int count(Map<String, Integer> counts, String node) {
-    return node == null ? 0 : counts.getOrDefault(node, 0);
   }
 
   private static void add(Map<String, Integer> counts, String node, int by) {

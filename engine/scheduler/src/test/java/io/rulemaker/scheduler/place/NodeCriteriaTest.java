@@ -62,9 +62,9 @@ class NodeCriteriaTest {
             .resources("<group id='g'>" + primitive("A") + primitive("B") + "</group>")
             .location("g", 1, 7)
             .run();
-    assertEquals("7", run.scores(ScoreTables.GROUP, "g"));
-    assertEquals("7", run.scores(ScoreTables.GROUP, "A"));
-    assertEquals("0", run.scores(ScoreTables.GROUP, "B"));
+    assertEquals("7", run.scores(PlacementRun.GROUP, "g"));
+    assertEquals("7", run.scores(PlacementRun.GROUP, "A"));
+    assertEquals("0", run.scores(PlacementRun.GROUP, "B"));
   }
 
   @Test
@@ -100,8 +100,8 @@ class NodeCriteriaTest {
             .run();
     assertEquals("-INFINITY 0", run.scores("A"));
     assertEquals("0 0", run.scores("B"));
-    assertEquals("-INFINITY 0", run.scores(ScoreTables.CLONE, "c"));
-    assertEquals("-INFINITY 0", run.scores(ScoreTables.CLONE, "p:1"));
+    assertEquals("-INFINITY 0", run.scores(PlacementRun.CLONE, "c"));
+    assertEquals("-INFINITY 0", run.scores(PlacementRun.CLONE, "p:1"));
   }
 
   @Test

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * members named node1, node2, …, and fencing is disabled.
  */
 final class PlacementRun {
+  static final String GROUP = "pcmk__group_assign";
+  static final String CLONE = "pcmk__clone_assign";
+
   private final int nodes;
   private final StringBuilder options = new StringBuilder();
   private final StringBuilder resources = new StringBuilder();
@@ -222,7 +225,7 @@ final class PlacementRun {
 
   /** Returns the node scores of a primitive at the time of its assignment. */
   String scores(String primitive) {
-    return scores(ScoreTables.PRIMITIVE, primitive);
+    return scores("pcmk__primitive_assign", primitive);
   }
 
   /** Returns the name of the node assigned to a primitive, or an empty string if there is none. */

@@ -76,7 +76,7 @@ class PreferenceMergeTest {
             .location("c", 2, 3)
             .colocation("X", "c", -10000)
             .run();
-    assertEquals("0 3", run.scores(ScoreTables.CLONE, "c"));
+    assertEquals("0 3", run.scores(PlacementRun.CLONE, "c"));
     PlacementRun positive =
         new PlacementRun(2)
             .resources("<clone id='c'>" + primitive("p") + "</clone>", primitive("X"))
@@ -84,7 +84,7 @@ class PreferenceMergeTest {
             .location("c", 1, 3)
             .colocation("X", "c", -10000)
             .run();
-    assertEquals("1 0", positive.scores(ScoreTables.CLONE, "c"));
+    assertEquals("1 0", positive.scores(PlacementRun.CLONE, "c"));
   }
 
   @Test

@@ -22,9 +22,9 @@ class WorkedExamplesTest {
             .location("g", 1, 150)
             .running(2, "A", "B", "C")
             .run();
-    assertEquals("150 0", run.scores(ScoreTables.GROUP, "g"));
-    assertEquals("150 100", run.scores(ScoreTables.GROUP, "A"));
-    assertEquals("0 100", run.scores(ScoreTables.GROUP, "B"));
+    assertEquals("150 0", run.scores(PlacementRun.GROUP, "g"));
+    assertEquals("150 100", run.scores(PlacementRun.GROUP, "A"));
+    assertEquals("0 100", run.scores(PlacementRun.GROUP, "B"));
     assertEquals("150 300", run.scores("A"));
     assertEquals("-INFINITY 200", run.scores("B"));
     assertEquals("-INFINITY 100", run.scores("C"));
@@ -194,7 +194,7 @@ class WorkedExamplesTest {
             .location("X", 3, 100)
             .before(cluster -> cluster.nodes.forEach(node -> node.attributes.put("master-p", "5")))
             .run();
-    assertEquals("0 0 100", run.scores(ScoreTables.CLONE, "m"));
+    assertEquals("0 0 100", run.scores(PlacementRun.CLONE, "m"));
     assertEquals("node3", run.place("p:0"));
     assertEquals("205", run.scores("promotion", "p:0"));
     assertEquals("5", run.scores("promotion", "p:1"));
