@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
@@ -20,8 +21,6 @@ import java.util.function.IntFunction;
  * (REASON)" rather than as a failure (SO-14).
  */
 public final class MaskedProbes {
-  private static final int INVALID_PARAMETER = 2;
-  private static final int STATE_NOT_INSTALLED = 7;
 
   private final Map<String, List<Element>> byResource = new HashMap<>();
   private final IntFunction<String> exitText;
@@ -45,8 +44,8 @@ public final class MaskedProbes {
     }
     int exitCode = Integers.parse(entry.get("rc-code"), -1);
     return exitCode == ExitCode.NOT_INSTALLED
-        || exitCode == INVALID_PARAMETER
-        || Integers.parse(entry.get("op-status"), -1) == STATE_NOT_INSTALLED;
+        || exitCode == ExitCode.INVALID_PARAMETER
+        || Integers.parse(entry.get("op-status"), -1) == ExecutionStatus.NOT_INSTALLED.code;
   }
 
   /**

@@ -8,24 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Formats assignment scores as lines of text (SO-40). */
-public final class ScoreFormatter implements ScoreListener {
-  private final boolean scores;
-  private final boolean utilization;
-  private final Consumer<String> lines;
-
-  /**
-   * Creates a formatter for one scheduler run.
-   *
-   * @param scores whether to output allocation and promotion scores
-   * @param utilization whether to output capacities and utilization
-   * @param lines receives the lines as they are produced
-   */
-  public ScoreFormatter(boolean scores, boolean utilization, Consumer<String> lines) {
-    this.scores = scores;
-    this.utilization = utilization;
-    this.lines = lines;
-  }
+/**
+ * Formats assignment scores as lines of text (SO-40).
+ *
+ * @param scores whether to output allocation and promotion scores
+ * @param utilization whether to output capacities and utilization
+ * @param lines receives the lines as they are produced
+ */
+public record ScoreFormatter(boolean scores, boolean utilization, Consumer<String> lines)
+    implements ScoreListener {
 
   @Override
   public void allocation(String phase, Resource resource, Node node, int score) {

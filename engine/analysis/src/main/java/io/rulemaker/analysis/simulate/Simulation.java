@@ -20,6 +20,7 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -202,7 +203,6 @@ public final class Simulation {
     StatusDocument status = new StatusDocument(cib);
     ActionNames names = new ActionNames(ActionNames.resourceNames(decision.cluster()));
     HistoryEffects effects = new HistoryEffects(status, names, this::error);
-    ExecutionFailures failures = new ExecutionFailures(request.failingOperations(), this::error);
     Optional<SimulatedEvents> events = SimulatedEvents.of(cib, decision.cluster());
     TransitionGraph graph = decision.graph();
     for (SimulationListener listener : listeners) {
@@ -216,7 +216,7 @@ public final class Simulation {
               listeners.forEach(listener -> listener.executed(action, line));
               Integer exitCode =
                   action.isResourceOperation()
-                      ? failures.exitCodeFor(action, names.resource(action))
+                      ? injectedExitCode(action, names.resource(action))
                       : null;
               events.ifPresent(history -> history.execute(action, exitCode));
               return exitCode == null
@@ -261,5 +261,30 @@ public final class Simulation {
 
   private void error(String line) {
     listeners.forEach(listener -> listener.error(line));
+  }
+
+  /**
+   * Returns the exit code with which an action fails (SO-35, {@code --op-fail}), or null if it
+   * succeeds. The first matching specification wins.
+   *
+   * @param shownName the display name of the action's resource
+   */
+  private Integer injectedExitCode(GraphAction action, String shownName) {
+    for (String spec : request.failingOperations()) {
+      if (matches(spec, shownName, action) || matches(spec, action.primitive().id(), action)) {
+        try {
+          return Integer.valueOf(spec.substring(spec.lastIndexOf('=') + 1).trim());
+        } catch (NumberFormatException e) {
+          error("Invalid failed operation '" + spec + "' (result code must be integer)");
+        }
+      }
+    }
+    return null;
+  }
+
+  private static boolean matches(String spec, String resource, GraphAction action) {
+    String prefix =
+        resource + "_" + action.task() + "_" + action.intervalMs() + "@" + action.node() + "=";
+    return spec.toLowerCase(Locale.ROOT).startsWith(prefix.toLowerCase(Locale.ROOT));
   }
 }

@@ -25,19 +25,15 @@ public record UnsetAttribute(String name, Element location, Element reader) {
 
   /** Returns the unset attributes of a cluster whose configuration has been read. */
   public static List<UnsetAttribute> of(Cluster cluster) {
-    Element configuration = cluster.cib.child("configuration");
-    if (configuration == null) {
-      return List.of();
-    }
     List<UnsetAttribute> read = new ArrayList<>();
-    for (Element location : configuration.childrenOf("constraints", "rsc_location")) {
+    for (Element location : cluster.document.configured("constraints", "rsc_location")) {
       for (Element reader : location.findAll(each -> attributeReadBy(each) != null)) {
         read.add(new UnsetAttribute(attributeReadBy(reader), location, reader));
       }
     }
     read.removeIf(each -> each.name.matches(BUILT_IN));
     if (!read.isEmpty()) {
-      Set<String> set = setAttributes(cluster, configuration);
+      Set<String> set = setAttributes(cluster, cluster.cib.child("configuration"));
       read.removeIf(each -> set.contains(each.name));
     }
     return read;

@@ -33,15 +33,13 @@ final class FailureDomains {
     configuration.descendants("rsc_colocation").forEach(it -> used.add(it.get("node-attribute")));
     Map<String, Set<String>> domains = new TreeMap<>();
     for (Element node : configuration.childrenOf("nodes", "node")) {
-      for (Element set : node.children("instance_attributes")) {
-        for (Element pair : set.children("nvpair")) {
-          String name = pair.get("name", "");
-          if ((used.contains(name) || LOCATION.matcher(name).matches())
-              && online.contains(node.get("uname"))) {
-            domains
-                .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
-                .add(node.get("uname"));
-          }
+      for (Element pair : node.grandchildren("instance_attributes", "nvpair")) {
+        String name = pair.get("name", "");
+        if ((used.contains(name) || LOCATION.matcher(name).matches())
+            && online.contains(node.get("uname"))) {
+          domains
+              .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
+              .add(node.get("uname"));
         }
       }
     }

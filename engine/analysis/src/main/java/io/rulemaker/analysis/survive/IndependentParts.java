@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -23,8 +24,6 @@ import java.util.TreeSet;
  * Each part is named after one of its resources.
  */
 final class IndependentParts {
-  private static final List<String> REFERENCE_ATTRIBUTES =
-      List.of("rsc", "with-rsc", "first", "then");
 
   private final Element cib;
   private final boolean singlePart;
@@ -52,7 +51,7 @@ final class IndependentParts {
     Element configuration = cib.getOrCreateChild("configuration");
     for (Element top : configuration.getOrCreateChild("resources").children()) {
       top.walk(child -> connect(top.id(), child.get("template")));
-      top.walk(child -> connect(top.id(), resourceId(child)));
+      top.findAll(ConfigurationTree::isResource).forEach(child -> connect(top.id(), child.id()));
       connect(singlePart ? "" : top.id(), top.id());
     }
     for (Element tag : configuration.getOrCreateChild("tags").children()) {
@@ -124,13 +123,6 @@ final class IndependentParts {
             .anyMatch(node -> table.score(node) == 0);
   }
 
-  private static String resourceId(Element element) {
-    return switch (element.name()) {
-      case "primitive", "group", "clone", "master", "bundle" -> element.id();
-      default -> null;
-    };
-  }
-
   /**
    * Returns the resources, tags and templates that a constraint names; empty if it uses a resource
    * pattern.
@@ -142,7 +134,7 @@ final class IndependentParts {
           if (child.is("resource_ref")) {
             names.add(child.id());
           }
-          REFERENCE_ATTRIBUTES.stream()
+          ConfigurationTree.RESOURCE_ATTRIBUTES.stream()
               .map(child::get)
               .filter(name -> name != null)
               .forEach(names::add);

@@ -229,9 +229,8 @@ final class ServiceFailures {
    */
   private static void addRemoteNode(Element cib, Node node) {
     Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
-    if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {
-      nodes.add(
-          new Element("node").set("id", node.id).set("uname", node.name).set("type", "remote"));
+    if (nodes.child("node", "uname", node.name) == null) {
+      nodes.add("node", node.id).set("uname", node.name).set("type", "remote");
     }
   }
 }

@@ -67,21 +67,18 @@ final class AttributeCheck {
   /** Warns about a rule that bans a node even if its agent reports full connectivity. */
   private void checkThresholds(Element constraints, ConnectivityAgent agent) {
     long healthy = (long) agent.targets() * agent.multiplier();
-    for (Element location : constraints.children("rsc_location")) {
-      for (Element rule : location.children("rule")) {
-        boolean anySuffices = rule.children().size() == 1 || "or".equals(rule.get("boolean-op"));
-        if (anySuffices
-            && rule.children("expression").stream()
-                .filter(expression -> agent.attribute().equals(expression.get("attribute")))
-                .anyMatch(
-                    expression -> bansWhileUnset(expression) && matches(expression, healthy))) {
-          cluster.warn(
-              Code.QUESTIONABLE_CONSTRAINT,
-              location,
-              "the rule bans even a healthy node, on which '%s' sets '%s' to %s"
-                  .formatted(agent.resource(), agent.attribute(), healthy),
-              "correct the value in the rule, or the multiplier of the resource");
-        }
+    for (Element rule : constraints.grandchildren("rsc_location", "rule")) {
+      boolean anySuffices = rule.children().size() == 1 || "or".equals(rule.get("boolean-op"));
+      if (anySuffices
+          && rule.children("expression").stream()
+              .filter(expression -> agent.attribute().equals(expression.get("attribute")))
+              .anyMatch(expression -> bansWhileUnset(expression) && matches(expression, healthy))) {
+        cluster.warn(
+            Code.QUESTIONABLE_CONSTRAINT,
+            rule.parent(),
+            "the rule bans even a healthy node, on which '%s' sets '%s' to %s"
+                .formatted(agent.resource(), agent.attribute(), healthy),
+            "correct the value in the rule, or the multiplier of the resource");
       }
     }
   }

@@ -79,7 +79,7 @@ public final class ConfigurationVerifier {
     if (configuration != null) {
       new ExecutorCheck(cluster).check(configuration);
     }
-    new PlacementCheck(cluster).check(constraints);
+    new PlacementCheck(cluster).check();
     if (constraints != null) {
       new ConstraintCheck(cluster).check(constraints);
       new OrderCycles(cluster).check();

@@ -239,9 +239,9 @@ record ConstraintCheck(Cluster cluster) {
     if (status == null || status.children().isEmpty()) {
       return;
     }
-    Element tickets = status.child("tickets");
-    if (tickets != null
-        && tickets.children("ticket_state").stream().map(Element::id).anyMatch(ticket::equals)) {
+    if (status.childrenOf("tickets", "ticket_state").stream()
+        .map(Element::id)
+        .anyMatch(ticket::equals)) {
       return;
     }
     cluster.warn(

@@ -62,10 +62,7 @@ final class IdCheck {
   void check(Element configuration) {
     configuration.children().forEach(section -> section.walk(this::checkElementId));
     configuration.walk(this::checkReference);
-    Element tags = configuration.child("tags");
-    if (tags != null) {
-      tags.children("tag").forEach(this::checkTag);
-    }
+    configuration.childrenOf("tags", "tag").forEach(this::checkTag);
   }
 
   private void checkReference(Element element) {

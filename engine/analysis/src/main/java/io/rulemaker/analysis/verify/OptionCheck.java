@@ -53,8 +53,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   /** Checks the cluster properties, the node attributes, the defaults and the alerts. */
   void checkSections() {
     if (guesses) {
-      Stream.ofNullable(cluster.document.configuration("nodes"))
-          .flatMap(nodes -> nodes.children("node").stream())
+      cluster.document.configured("nodes", "node").stream()
           .flatMap(node -> options(node, "instance_attributes", "node attribute").stream())
           .forEach(this::checkNodeAttribute);
     }

@@ -39,7 +39,7 @@ record Pair(
   static List<Pair> ordered(Cluster cluster) {
     ConstraintReferences names = new ConstraintReferences(cluster);
     List<Pair> pairs = new ArrayList<>();
-    for (Element order : constraints(cluster, "rsc_order")) {
+    for (Element order : cluster.document.configured("constraints", "rsc_order")) {
       String action = order.get("first-action", "start");
       Stage first = new Stage(names.resources(order.get("first")), action, null);
       Stage then =
@@ -53,18 +53,13 @@ record Pair(
   static List<Pair> colocated(Cluster cluster) {
     ConstraintReferences names = new ConstraintReferences(cluster);
     List<Pair> pairs = new ArrayList<>();
-    for (Element xml : constraints(cluster, "rsc_colocation")) {
+    for (Element xml : cluster.document.configured("constraints", "rsc_colocation")) {
       Stage dependent = new Stage(names.resources(xml.get("rsc")), xml.get("rsc-role", ""), null);
       Stage primary =
           new Stage(names.resources(xml.get("with-rsc")), xml.get("with-rsc-role", ""), null);
       addPairs(cluster, xml, List.of(dependent, primary), pairs);
     }
     return pairs;
-  }
-
-  private static List<Element> constraints(Cluster cluster, String tag) {
-    Element section = cluster.document.configuration("constraints");
-    return section == null ? List.of() : section.children(tag);
   }
 
   private static void addPairs(

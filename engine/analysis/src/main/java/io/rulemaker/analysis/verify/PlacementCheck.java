@@ -30,10 +30,8 @@ final class PlacementCheck {
     this.names = new ConstraintReferences(cluster);
   }
 
-  void check(Element constraints) {
-    if (constraints != null) {
-      constraints.children("rsc_location").forEach(this::read);
-    }
+  void check() {
+    cluster.document.configured("constraints", "rsc_location").forEach(this::read);
     banned.forEach(this::checkContradictions);
     for (Resource resource : cluster.resources) {
       if (!resource.config.internal()) {

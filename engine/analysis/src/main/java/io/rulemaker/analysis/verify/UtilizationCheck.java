@@ -59,16 +59,14 @@ record UtilizationCheck(Cluster cluster) {
    * read as 4.
    */
   private void checkAmounts(Element owner) {
-    for (Element block : owner.children("utilization")) {
-      for (Element pair : block.children("nvpair")) {
-        if (pair.get("value", "").matches("\\s*[+-]?\\d+\\s*[^\\s\\d].*")) {
-          cluster.warn(
-              Code.INVALID_UTILIZATION,
-              owner,
-              "only the leading digits of utilization %s '%s' are used"
-                  .formatted(pair.get("name"), pair.get("value")),
-              "use plain integers, all in the same unit");
-        }
+    for (Element pair : owner.grandchildren("utilization", "nvpair")) {
+      if (pair.get("value", "").matches("\\s*[+-]?\\d+\\s*[^\\s\\d].*")) {
+        cluster.warn(
+            Code.INVALID_UTILIZATION,
+            owner,
+            "only the leading digits of utilization %s '%s' are used"
+                .formatted(pair.get("name"), pair.get("value")),
+            "use plain integers, all in the same unit");
       }
     }
   }
