@@ -26,22 +26,22 @@ record PolicyValidator(Reply.State state, Element changed) implements Analysis<S
 
   @Override
   public String run() {
-    return problem().orElse(null);
-  }
 
-  private Optional<String> problem() {
     if (!ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
-      return failure(EffectivePolicies.after(state, changed), changed).map(Throwable::getMessage);
+      return failure(EffectivePolicies.after(state, changed), changed)
+          .map(Throwable::getMessage)
+          .orElse(null);
     }
     PolicySet active;
     try {
       active = EffectivePolicies.of(state.policies());
     } catch (AdminException e) {
-      return Optional.empty(); // This client cannot compile the policies, but the member can.
+      return null; // This client cannot compile the policies, but the member can.
     }
     return failure(active, changed)
         .filter(failure -> failure(active, Cibs.upgraded(state.cib())).isEmpty())
-        .map(each -> "the change would disable policy " + each.file() + ": " + each.getMessage());
+        .map(each -> "the change would disable policy " + each.file() + ": " + each.getMessage())
+        .orElse(null);
   }
 
   private static Optional<PolicyFailure> failure(PolicySet policies, Element cib) {

@@ -2,6 +2,7 @@ package io.rulemaker.admin.common;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+import static io.rulemaker.analysis.report.PrimitiveStatusFormatter.displayedRole;
 
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -29,16 +30,10 @@ public final class ActiveNodes {
         continue;
       }
       for (Node node : primitive.seen.activeOn) {
-        places.merge(node.name, shown(primitive), (a, b) -> a.above(b) ? a : b);
+        places.merge(node.name, displayedRole(primitive), (a, b) -> a.above(b) ? a : b);
       }
     }
     return places;
-  }
-
-  /** Returns the role to display. Started instances of a promotable clone are Unpromoted. */
-  private static Role shown(Primitive primitive) {
-    boolean unpromoted = primitive.role() == Role.STARTED && primitive.top().config.promotable();
-    return unpromoted ? Role.UNPROMOTED : primitive.role();
   }
 
   /** Like {@link #of}, but returns only the nodes where the resource is promoted. */

@@ -9,6 +9,7 @@ import com.thaiopensource.validate.ValidationDriver;
 import com.thaiopensource.validate.rng.SAXSchemaReader;
 import com.thaiopensource.xml.sax.DraconianErrorHandler;
 import io.rulemaker.analysis.verify.KnownSettings;
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Problem;
@@ -110,8 +111,7 @@ public final class CibSchema {
     Element cib = withoutExtensions(original);
     cib.set("validate-with", LATEST).set("crm_feature_set", FEATURE_SET);
     CibVersion.of(cib).writeTo(cib);
-    List.of("crm_config", "nodes", "resources", "constraints")
-        .forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
+    CibDocument.REQUIRED_SECTIONS.forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
     for (Element set : cib.child("configuration").childrenOf("crm_config")) {
       set.removeChildren(CibSchema::namesFormerClusterStack);
     }

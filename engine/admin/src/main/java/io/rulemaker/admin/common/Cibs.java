@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Reads and copies CIBs. */
 public final class Cibs {
@@ -22,13 +23,17 @@ public final class Cibs {
 
   /** Returns a copy of a CIB, upgraded to the latest schema. */
   public static Element upgraded(Element cib) {
-    Element copy = cib.copy();
+    return upgrade(cib.copy(), notice -> {});
+  }
+
+  /** Upgrades a CIB to the latest schema in place, and returns it. */
+  public static Element upgrade(Element cib, Consumer<String> notices) {
     try {
-      SchemaUpgrade.upgrade(copy, notice -> {});
+      SchemaUpgrade.upgrade(cib, notices);
+      return cib;
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
-    return copy;
   }
 
   /** Returns a copy of a CIB's {@code configuration} element. */

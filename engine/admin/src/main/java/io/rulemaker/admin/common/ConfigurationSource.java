@@ -6,7 +6,6 @@ import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.ConsoleSettings;
@@ -75,11 +74,7 @@ public record ConfigurationSource(String name, String text) {
   public List<String> upgradeWarnings() {
     List<String> warnings = new ArrayList<>();
     if (root().equals("cib")) {
-      try {
-        SchemaUpgrade.upgrade(xml(), warnings::add);
-      } catch (CibException e) {
-        throw AdminException.Kind.INVALID_CONFIGURATION.exception(e);
-      }
+      Cibs.upgrade(xml(), warnings::add);
     }
     return warnings;
   }

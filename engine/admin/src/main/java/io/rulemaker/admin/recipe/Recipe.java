@@ -6,11 +6,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -98,16 +96,14 @@ public record Recipe(
       throw INVALID_ARGUMENT.exception(
           "Unknown recipe '%s': expected one of %s.", name, String.join(", ", NAMES));
     }
-    try (InputStream builtIn = file ? null : Recipe.class.getResourceAsStream(name + ".yml")) {
+    try {
       YamlFile yaml =
           file
               ? YamlFile.read(Path.of(name))
-              : new YamlFile(name, new String(builtIn.readAllBytes(), StandardCharsets.UTF_8));
+              : new YamlFile(name, BundledFiles.text(Recipe.class, name + ".yml"));
       return yaml.bind(Recipe.class).checked(name);
     } catch (YamlException e) {
       throw INVALID_ARGUMENT.exception(e);
-    } catch (IOException e) {
-      throw AdminException.cannotRead(name, e);
     }
   }
 

@@ -7,10 +7,8 @@ import io.rulemaker.analysis.report.HealthStatus;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.NodeListFormatter;
 import io.rulemaker.analysis.report.Uncertainty;
-import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Observation;
 import io.rulemaker.scheduler.model.Primitive;
@@ -71,8 +69,10 @@ public final class StatusJson {
 
   private static ObjectNode resource(Resource resource, Uncertainty unknown) {
     Observation seen = resource.seen;
+    boolean promotable = resource instanceof Clone && resource.config.promotable();
+    String kind = promotable ? "promotable clone" : resource.kind().name().toLowerCase(Locale.ROOT);
     ObjectNode json =
-        JsonNodeFactory.instance.objectNode().put("id", resource.id).put("kind", kind(resource));
+        JsonNodeFactory.instance.objectNode().put("id", resource.id).put("kind", kind);
     if (resource instanceof Primitive primitive) {
       json.put("class", resource.config.agent().agentClass())
           .put("provider", resource.config.agent().provider())
@@ -94,15 +94,5 @@ public final class StatusJson {
       resource.children().forEach(child -> children.add(resource(child, unknown)));
     }
     return json;
-  }
-
-  private static String kind(Resource resource) {
-    if (resource instanceof Group) {
-      return "group";
-    }
-    if (resource instanceof Clone) {
-      return resource.config.promotable() ? "promotable clone" : "clone";
-    }
-    return resource instanceof Bundle ? "bundle" : "primitive";
   }
 }

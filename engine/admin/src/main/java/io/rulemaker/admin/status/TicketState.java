@@ -13,12 +13,9 @@ public record TicketState(String id, boolean granted, boolean standby) {
   /** Returns the tickets that have a state or that constraints refer to, sorted by ID. */
   public static List<TicketState> of(Cluster cluster) {
     Map<String, Ticket> known = new TreeMap<>(cluster.tickets);
-    Element constraints = cluster.document.configuration("constraints");
-    if (constraints != null) {
-      for (Element constraint : constraints.children("rsc_ticket")) {
-        if (constraint.has("ticket")) {
-          known.computeIfAbsent(constraint.get("ticket"), Ticket::new);
-        }
+    for (Element constraint : cluster.document.configured("constraints", "rsc_ticket")) {
+      if (constraint.has("ticket")) {
+        known.computeIfAbsent(constraint.get("ticket"), Ticket::new);
       }
     }
     return known.values().stream()
