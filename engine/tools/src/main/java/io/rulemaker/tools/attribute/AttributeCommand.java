@@ -17,33 +17,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Queries, updates or deletes the pairs that a selector matches, and reports the result. */
-final class AttributeCommand {
+record AttributeCommand(
+    Invocation call, ToolOutput output, boolean quiet, Element cib, PairSelector selector) {
   static final String NO_SUCH_OBJECT = "No such device or address";
   static final String NOT_FOUND = "Error performing operation: " + NO_SUCH_OBJECT;
 
-  private final Invocation call;
-  private final ToolOutput output;
-  private final boolean quiet;
-  private final Element cib;
-  private final PairSelector selector;
-
   /** Reads the CIB, and resolves the node that the options name. */
-  AttributeCommand(Invocation call, ToolOutput output, AttributeTool options, Section section) {
-    this.call = call;
-    this.output = output;
-    this.quiet = options.quiet;
-    this.cib = read(call.admin());
+  static AttributeCommand of(
+      Invocation call, ToolOutput output, AttributeTool options, Section section) {
+    Element cib = read(call.admin());
     KnownNode node =
         section.needsNode() ? TargetNode.find(cib, TargetNode.name(call, options.node)) : null;
-    this.selector = options.selector(section, node);
-  }
-
-  private AttributeCommand(AttributeCommand other, String name) {
-    this.call = other.call;
-    this.output = other.output;
-    this.quiet = other.quiet;
-    this.cib = other.cib;
-    this.selector = other.selector.named(name);
+    return new AttributeCommand(call, output, options.quiet, cib, options.selector(section, node));
   }
 
   private static Element read(Admin admin) {
@@ -62,7 +47,11 @@ final class AttributeCommand {
 
   /** Returns one command for each existing attribute whose name satisfies a condition. */
   List<AttributeCommand> forNames(Predicate<String> names) {
-    return find(names).stream().map(pair -> new AttributeCommand(this, pair.get("name"))).toList();
+    return find(names).stream()
+        .map(
+            pair ->
+                new AttributeCommand(call, output, quiet, cib, selector.named(pair.get("name"))))
+        .toList();
   }
 
   List<Element> find(Predicate<String> names) {

@@ -83,7 +83,7 @@ abstract class AttributeTool extends Tool {
   abstract PairSelector selector(Section section, KnownNode target);
 
   AttributeCommand command(Section section) {
-    return new AttributeCommand(call, output, this, section);
+    return AttributeCommand.of(call, output, this, section);
   }
 
   /** Returns the section that the options select, or the given default if they select none. */

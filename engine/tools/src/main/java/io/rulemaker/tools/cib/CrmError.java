@@ -1,6 +1,7 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
@@ -100,7 +101,7 @@ public final class CrmError extends Tool {
   }
 
   private List<Code> returnCodes() {
-    return Tables.read("return-codes.txt").stream()
+    return BundledFiles.rows(CrmError.class, "return-codes.txt").stream()
         .map(line -> line.split(" ", 3))
         .map(fields -> new Code(Integer.parseInt(fields[0]), fields[1], fields[2]))
         .filter(code -> standardCodes ? code.number() < LEGACY_BASE : code.number() >= 0)

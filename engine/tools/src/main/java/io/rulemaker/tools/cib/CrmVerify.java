@@ -94,12 +94,14 @@ public final class CrmVerify extends Tool {
 
   private ExitStatus check(Element cib, boolean hasStatus) {
     Cluster cluster = Cibs.observe(cib);
-    List<Finding> findings = new ArrayList<>(FindingSearch.inOptions(cib, cluster));
+    List<Finding> findings = new ArrayList<>();
+    FindingSearch search = new FindingSearch(cib, cluster, findings);
+    search.checkOptions();
     boolean draft = live && call.isOnFile();
     for (Problem problem : ConfigurationVerifier.verify(Cibs.upgraded(cib))) {
       findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled, draft));
     }
-    findings.addAll(FindingSearch.inObjects(cib, cluster, hasStatus));
+    search.checkObjects(hasStatus);
     // crmsh passes -VV and displays every unrecognized line as an error.
     findings.stream()
         .filter(finding -> verbose.length >= finding.verbosity())

@@ -7,48 +7,15 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.tools.cib.Finding.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Finds the messages of Pacemaker that {@link ProblemWording} cannot derive from a problem. */
-final class FindingSearch {
+record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
   private static final String DEPRECATED = " is deprecated and will be removed in a future release";
 
-  private final Element cib;
-  private final Cluster cluster;
-  private final List<Finding> findings = new ArrayList<>();
-
-  private FindingSearch(Element cib, Cluster cluster) {
-    this.cib = cib;
-    this.cluster = cluster;
-  }
-
   /** Returns the findings about the options of a CIB that has not been upgraded. */
-  static List<Finding> inOptions(Element cib, Cluster cluster) {
-    FindingSearch search = new FindingSearch(cib, cluster);
-    search.checkOptions();
-    return search.findings;
-  }
-
-  /**
-   * Returns the other findings.
-   *
-   * @param hasStatus whether the input had a status section; without one, node states are unknown
-   */
-  static List<Finding> inObjects(Element cib, Cluster cluster, boolean hasStatus) {
-    FindingSearch search = new FindingSearch(cib, cluster);
-    search.checkResources();
-    search.checkDevices();
-    search.checkConstraints();
-    cluster.primitives().forEach(each -> search.checkOperations(each.config.definition()));
-    if (hasStatus) {
-      search.checkNodes();
-    }
-    return search.findings;
-  }
-
-  private void checkOptions() {
+  void checkOptions() {
     String set = "cluster_property_set";
     pairs(set, "stonith-action", "poweroff"::equals)
         .forEach(
@@ -61,6 +28,21 @@ final class FindingSearch {
     if (!isFencingEnabled() || !pairs(set, "startup-fencing", Booleans::isFalse).isEmpty()) {
       findings.add(
           Finding.logged(Level.REMARK, "unpack_config", "Blind faith: not fencing unseen nodes"));
+    }
+  }
+
+  /**
+   * Returns the other findings.
+   *
+   * @param hasStatus whether the input had a status section; without one, node states are unknown
+   */
+  void checkObjects(boolean hasStatus) {
+    checkResources();
+    checkDevices();
+    checkConstraints();
+    cluster.primitives().forEach(each -> checkOperations(each.config.definition()));
+    if (hasStatus) {
+      checkNodes();
     }
   }
 

@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.IntegrityCheck;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
@@ -160,7 +161,8 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
       throw unsupported("Changing the console section");
     }
     if (configuration == null
-        || Sections.REQUIRED.stream().anyMatch(section -> configuration.child(section) == null)
+        || CibDocument.REQUIRED_SECTIONS.stream()
+            .anyMatch(section -> configuration.child(section) == null)
         || CibSchema.newProblem(before.child("configuration"), configuration).isPresent()) {
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
     }

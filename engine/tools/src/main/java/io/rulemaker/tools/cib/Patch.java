@@ -10,15 +10,12 @@ import java.util.Comparator;
 import java.util.stream.Collectors;
 
 /** An {@link XmlPatch} with the version checks, digest and description of the tools. */
-final class Patch {
+record Patch(Element diff) {
 
-  private final Element diff;
-
-  Patch(Element diff) {
+  Patch {
     if (!diff.is("diff") || !diff.get("format", "1").matches("[12]")) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception("Expected a <diff> in format 1 or 2");
     }
-    this.diff = diff;
   }
 
   /** Returns whether this is a {@link LegacyPatch}, which is unsafe without its digest. */

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.tools.cib.Finding.Level;
@@ -37,7 +38,7 @@ final class ProblemWording {
   private ProblemWording() {}
 
   private static List<Entry> read(String table) {
-    return Tables.read(table).stream().map(Entry::parse).toList();
+    return BundledFiles.rows(ProblemWording.class, table).stream().map(Entry::parse).toList();
   }
 
   /**

@@ -1,12 +1,11 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
-import java.util.List;
 
 /** The parts of a CIB that {@code --scope} selects, and the empty CIB. */
 final class Sections {
-  static final List<String> REQUIRED = List.of("crm_config", "nodes", "resources", "constraints");
 
   private Sections() {}
 
@@ -35,15 +34,11 @@ final class Sections {
 
   /** Returns a CIB that has only the required sections. */
   static Element emptyCib(String schema, int epoch) {
-    Element cib =
-        new Element("cib")
-            .set("crm_feature_set", CibSchema.FEATURE_SET)
-            .set("validate-with", schema)
-            .set("epoch", Integer.toString(epoch))
-            .set("num_updates", "0")
-            .set("admin_epoch", "0");
-    REQUIRED.forEach(cib.add(new Element("configuration"))::getOrCreateChild);
-    cib.add(new Element("status"));
-    return cib;
+    return CibDocument.empty()
+        .set("crm_feature_set", CibSchema.FEATURE_SET)
+        .set("validate-with", schema)
+        .set("epoch", Integer.toString(epoch))
+        .set("num_updates", "0")
+        .set("admin_epoch", "0");
   }
 }

@@ -43,7 +43,7 @@ final class StatusEdit {
   private static Map<Key, String> extractAttributes(Element status) {
     Map<Key, String> values = new LinkedHashMap<>();
     for (Element state : status.children("node_state")) {
-      for (Element set : attributeSets(state)) {
+      for (Element set : state.grandchildren("transient_attributes", "instance_attributes")) {
         if (set.children().stream().allMatch(pair -> pair.is("nvpair") && pair.has("name"))) {
           for (Element pair : set.children()) {
             Key key = new Key(state.get("uname", state.id()), pair.get("name"));
@@ -55,11 +55,5 @@ final class StatusEdit {
       state.removeChildren(child -> child.is("transient_attributes") && child.children().isEmpty());
     }
     return values;
-  }
-
-  private static List<Element> attributeSets(Element state) {
-    return state.children("transient_attributes").stream()
-        .flatMap(attributes -> attributes.children("instance_attributes").stream())
-        .toList();
   }
 }

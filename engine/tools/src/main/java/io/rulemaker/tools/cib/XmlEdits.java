@@ -56,12 +56,11 @@ final class XmlEdits {
     if (!value.startsWith(name + "++") && !value.startsWith(name + "+=")) {
       return value;
     }
-    int increment = value.startsWith(name + "++") ? 1 : score(value.substring(name.length() + 2));
-    return Integer.toString(Score.clamp((long) score(current) + increment));
-  }
-
-  private static int score(String text) {
-    return text == null ? 0 : Score.parse(text).orElse(0);
+    int increment =
+        value.startsWith(name + "++")
+            ? 1
+            : Score.parse(value.substring(name.length() + 2)).orElse(0);
+    return Integer.toString(Score.clamp((long) Score.parse(current).orElse(0) + increment));
   }
 
   /** Replaces the first matching element, and returns whether there is one. */

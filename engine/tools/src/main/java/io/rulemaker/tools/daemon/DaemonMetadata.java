@@ -1,14 +1,10 @@
 package io.rulemaker.tools.daemon;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.rulemaker.analysis.report.XmlNode;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.Version;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -73,15 +69,11 @@ public final class DaemonMetadata extends Tool {
 
   /** Returns the lines of this daemon's section of the table. */
   private List<String> rows() {
-    try (InputStream table = DaemonMetadata.class.getResourceAsStream("options.txt")) {
-      return new String(table.readAllBytes(), UTF_8)
-          .lines()
-          .dropWhile(line -> !line.equals("[" + call.tool() + "]"))
-          .skip(1)
-          .takeWhile(line -> !line.isEmpty())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledFiles.text(DaemonMetadata.class, "options.txt")
+        .lines()
+        .dropWhile(line -> !line.equals("[" + call.tool() + "]"))
+        .skip(1)
+        .takeWhile(line -> !line.isEmpty())
+        .toList();
   }
 }

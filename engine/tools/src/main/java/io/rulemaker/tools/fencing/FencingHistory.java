@@ -1,6 +1,7 @@
 package io.rulemaker.tools.fencing;
 
 import io.rulemaker.admin.status.FencingSection;
+import io.rulemaker.analysis.report.SummarySection;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ToolOutput;
@@ -34,7 +35,7 @@ record FencingHistory(List<Reply.Fencing> events, ToolOutput output) {
       output.line(FencingSection.line(event, output.times(), all));
       FencingSection.addXml(event, list, output.times());
     }
-    output.line("%d event%s found", shown.size(), shown.size() == 1 ? "" : "s");
+    output.line(SummarySection.count(shown.size(), "event") + " found");
   }
 
   /** Prints when a node was last powered off or rebooted. */

@@ -114,12 +114,7 @@ final class ConstraintTree {
             .takeWhile(each -> each != location)
             .filter(each -> each.id().equals(location.id()))
             .count();
-    return request
-        .cluster()
-        .cib
-        .child("configuration")
-        .childrenOf("constraints", "rsc_location")
-        .stream()
+    return request.cluster().document.configured("constraints", "rsc_location").stream()
         .filter(constraint -> location.id().equals(constraint.id()))
         .flatMap(constraint -> constraint.children("rule").stream())
         .skip(position)
@@ -133,12 +128,7 @@ final class ConstraintTree {
    * such set.
    */
   private String displayId(Colocation colocation) {
-    return request
-        .cluster()
-        .cib
-        .child("configuration")
-        .childrenOf("constraints", "rsc_colocation")
-        .stream()
+    return request.cluster().document.configured("constraints", "rsc_colocation").stream()
         .filter(constraint -> colocation.id().equals(constraint.id()))
         .flatMap(constraint -> constraint.children("resource_set").stream())
         .filter(set -> contains(set, colocation.dependent()) && contains(set, colocation.primary()))

@@ -9,7 +9,6 @@ import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
-import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -17,10 +16,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Prints the resource list, or the definition or location of one resource. */
 record Listings(Request request) {
@@ -50,8 +46,7 @@ record Listings(Request request) {
   }
 
   void ids() {
-    List<Primitive> primitives =
-        request.cluster().resources.stream().flatMap(top -> primitives(top).stream()).toList();
+    List<Primitive> primitives = request.cluster().primitives();
     if (primitives.isEmpty()) {
       request.output.error("NO resources configured\n");
       throw Request.failure(ExitStatus.NOSUCH);
@@ -68,22 +63,6 @@ record Listings(Request request) {
       out.item("resource", primitive.id);
       list.add("item").set("name", "resource").text(primitive.id);
     }
-  }
-
-  private static List<Primitive> primitives(Resource resource) {
-    if (!(resource instanceof Bundle bundle)) {
-      return resource.primitives();
-    }
-    List<Primitive> parts = new ArrayList<>();
-    for (Bundle.Replica replica : bundle.replicas) {
-      Stream.of(replica.container(), replica.address(), replica.connection())
-          .filter(Objects::nonNull)
-          .forEach(parts::add);
-    }
-    if (bundle.inner() != null) {
-      parts.addAll(bundle.inner().primitives());
-    }
-    return parts;
   }
 
   void definition(boolean expanded) {

@@ -55,7 +55,7 @@ final class Moves {
       return;
     }
     Node target = request.requiredNode();
-    if (promotedOnly && !isPromotable(resource)) {
+    if (promotedOnly && !resource.isInPromotableClone()) {
       request.inform("Ignoring --promoted option: %s is not promotable", options.resource);
       promotedOnly = false;
     }
@@ -118,16 +118,12 @@ final class Moves {
     String advice = ".\nTo prevent '%1$s' from running on a specific location, specify a node.";
     String text =
         "Resource '%1$s' not moved: active in %2$d locations"
-            + (isPromotable(resource)
+            + (resource.isInPromotableClone()
                 ? " (promoted in %3$d)"
                     + advice
                     + "To prevent '%1$s' from being promoted at a specific location, specify a node and the --promoted option."
                 : advice);
     throw ExitStatus.USAGE.exception(text, options.resource, active.size(), promoted.size());
-  }
-
-  private static boolean isPromotable(Resource resource) {
-    return resource.top() instanceof Clone clone && clone.config.promotable();
   }
 
   private static List<Node> promotedNodes(Resource resource) {

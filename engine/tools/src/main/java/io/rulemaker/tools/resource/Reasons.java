@@ -8,7 +8,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.List;
-import java.util.Optional;
 
 /** Reports whether resources run, and the settings that keep them from running. */
 record Reasons(Request request) {
@@ -48,8 +47,7 @@ record Reasons(Request request) {
   void check(Resource resource, Node node, XmlNode parent) {
     Resource top = resource.top();
     XmlNode xml = parent.add("check").set("id", top.id);
-    Role target =
-        Optional.ofNullable(resource.config.meta("target-role")).flatMap(Role::parse).orElse(null);
+    Role target = Role.parse(resource.config.meta("target-role")).orElse(null);
     if (target == Role.STOPPED) {
       report(
           xml,
@@ -93,11 +91,8 @@ record Reasons(Request request) {
   private boolean isUnhealthy(Node node) {
     return node.attributes.entrySet().stream()
         .filter(attribute -> attribute.getKey().startsWith("#health"))
-        .anyMatch(
-            attribute ->
-                Score.parse(attribute.getValue(), request.cluster().options().healthColours)
-                        .orElse(0)
-                    <= -Score.INFINITY);
+        .map(attribute -> request.cluster().options().score(attribute.getValue()))
+        .anyMatch(score -> score.orElse(0) <= -Score.INFINITY);
   }
 
   private void report(

@@ -134,13 +134,11 @@ final class Request {
 
   /** Returns the node given by {@code -N}, if any. */
   Optional<Node> node() {
-    return Optional.ofNullable(options.node)
-        .map(
-            name ->
-                cluster().nodes.stream()
-                    .filter(node -> node.name.equalsIgnoreCase(name))
-                    .findFirst()
-                    .orElseThrow(() -> ExitStatus.NOSUCH.exception("Node '%s' not found", name)));
+    Node node = options.node == null ? null : cluster().nodes.named(options.node);
+    if (options.node != null && node == null) {
+      throw ExitStatus.NOSUCH.exception("Node '%s' not found", options.node);
+    }
+    return Optional.ofNullable(node);
   }
 
   Node requiredNode() {
