@@ -1,14 +1,12 @@
 package io.rulemaker.cli;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
@@ -76,13 +74,7 @@ final class ClusterInput {
 
   /** Like {@link #read()}, but assumes the given status if the input has no status section. */
   Element read(Status defaultStatus) throws CibException {
-    Element cib = readOriginal(defaultStatus);
-    try {
-      SchemaUpgrade.upgrade(cib, output.console::error);
-    } catch (CibException e) {
-      throw INVALID_CONFIGURATION.exception(e);
-    }
-    return cib;
+    return Cibs.upgrade(readOriginal(defaultStatus), output.console::error);
   }
 
   /** Like {@link #read(Status)}, but keeps the schema of the input. */

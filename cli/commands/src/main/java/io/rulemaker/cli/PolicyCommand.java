@@ -14,6 +14,7 @@ import io.rulemaker.cli.console.NewFiles;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.ClusterFile;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -22,9 +23,6 @@ import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -213,8 +211,7 @@ final class PolicyCommand {
               paramLabel = "NAME",
               defaultValue = "cordon",
               description = "Start from this policy of the library (default: ${DEFAULT-VALUE}).")
-          String name)
-      throws IOException {
+          String name) {
     output.rejectXml();
     if (PolicyCommand.class.getResource("project/" + name + "/policy.drl") == null
         || name.contains("/")) {
@@ -240,9 +237,7 @@ final class PolicyCommand {
     output.progress("Run the tests with: " + Program.NAME + " policy test " + directory);
   }
 
-  private static String template(String name) throws IOException {
-    try (InputStream in = PolicyCommand.class.getResourceAsStream("project/" + name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String template(String name) {
+    return BundledFiles.text(PolicyCommand.class, "project/" + name);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicySet;
 import java.util.concurrent.CompletableFuture;
@@ -15,9 +16,7 @@ final class Preloader {
 
   static void start() {
     firstPhase = new CompletableFuture<>();
-    Thread thread = new Thread(Preloader::preload, "preloader");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThread.begin(Preloader::preload, "preloader");
   }
 
   private static void preload() {

@@ -149,7 +149,7 @@ final class ReplayCommand implements Callable<Integer> {
     try {
       testCase =
           RecordingReader.isRecording(file)
-              ? replayRecording(file, inputs, json)
+              ? replayRecording(file, json)
               : replayScenario(file, inputs, json);
       exitCode = testCase.child("failure") == null ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (ScenarioException | RuntimeException e) {
@@ -166,8 +166,7 @@ final class ReplayCommand implements Callable<Integer> {
     return new Replayed(inputs, exitCode, json, testCase);
   }
 
-  private Element replayRecording(Path file, WatchedInputs inputs, ObjectNode json)
-      throws ScenarioException {
+  private Element replayRecording(Path file, ObjectNode json) throws ScenarioException {
 
     Preloader.await();
     try {

@@ -125,7 +125,7 @@ final class SimulationJson implements SimulationListener {
         root.withArray("actions")
             .addObject()
             .put("id", action.id())
-            .put("kind", kind(action))
+            .put("kind", action.kind().name().toLowerCase(Locale.ROOT))
             .put("task", action.task())
             .put("key", action.key())
             .put("node", action.node());
@@ -136,16 +136,6 @@ final class SimulationJson implements SimulationListener {
       node.put("intervalMs", action.intervalMs());
     }
     node.put("text", line);
-  }
-
-  private static String kind(GraphAction action) {
-    if (action.isPseudo()) {
-      return "pseudo";
-    }
-    if (action.isFencing()) {
-      return "fencing";
-    }
-    return action.isResourceOperation() ? "resource" : "cluster";
   }
 
   @Override

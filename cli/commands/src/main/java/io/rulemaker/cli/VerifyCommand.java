@@ -1,5 +1,7 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.analysis.report.SummarySection.count;
+
 import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.analysis.ConfigurationReview;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
@@ -91,9 +93,5 @@ final class VerifyCommand implements Callable<Integer> {
       input.output.progress("No problems found.");
     }
     return errors > 0 || strict && warnings > 0 ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
-  }
-
-  private static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

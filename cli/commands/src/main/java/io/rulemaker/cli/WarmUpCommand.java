@@ -5,6 +5,8 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.LiveConnector;
+import io.rulemaker.common.BundledFiles;
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.membership.Command.Query;
@@ -15,12 +17,10 @@ import io.rulemaker.rules.compiler.PolicyCompilers;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.jar.JarFile;
@@ -62,16 +62,9 @@ final class WarmUpCommand implements Callable<Integer> {
     if (signed != null) {
       unsign(signed);
     }
-    Path directory = Files.createTempDirectory("rulemaker");
-    try {
-      Path cluster = extract(CLUSTER, directory.resolve("cluster.xml"));
-      return offline ? runOffline(directory) : runCommon(cluster);
-    } finally {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      Path cluster = extract(CLUSTER, directory.file("cluster.xml"));
+      return offline ? runOffline(directory.path()) : runCommon(cluster);
     }
   }
 
@@ -87,9 +80,7 @@ final class WarmUpCommand implements Callable<Integer> {
   }
 
   private static Path extract(String resource, Path file) throws IOException {
-    try (InputStream content = WarmUpCommand.class.getResourceAsStream(resource)) {
-      return Files.write(file, content.readAllBytes());
-    }
+    return Files.writeString(file, BundledFiles.text(WarmUpCommand.class, resource));
   }
 
   /** Returns 0 if all samples passed, which means that they ran to their end. */

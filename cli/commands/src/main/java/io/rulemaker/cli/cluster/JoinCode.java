@@ -2,6 +2,7 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
+import io.rulemaker.transport.identity.Bytes;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -66,9 +67,7 @@ record JoinCode(byte[] certificate, byte[] secret) {
   /** Returns the code in groups of four characters. */
   @Override
   public String toString() {
-    byte[] all = Arrays.copyOf(certificate, 2 * HALF_BYTES);
-    System.arraycopy(secret, 0, all, HALF_BYTES, HALF_BYTES);
-    String digits = new BigInteger(1, all).toString(RADIX);
+    String digits = new BigInteger(1, Bytes.concat(certificate, secret)).toString(RADIX);
     String padded = "0".repeat(CHARACTERS - digits.length()) + digits;
     return padded.replaceAll("(.{4})(?!$)", "$1-");
   }

@@ -14,17 +14,10 @@ import java.nio.charset.StandardCharsets;
  * Line-oriented UTF-8 standard output and standard error. Output is buffered and is flushed before
  * each error line, so the two streams stay in order when they share a destination.
  */
-public final class Console {
-  private final PrintWriter out;
-  private final PrintWriter err;
+public record Console(PrintWriter out, PrintWriter err) {
 
   public static Console standard() {
     return new Console(writer(FileDescriptor.out), writer(FileDescriptor.err));
-  }
-
-  public Console(PrintWriter out, PrintWriter err) {
-    this.out = out;
-    this.err = err;
   }
 
   private static PrintWriter writer(FileDescriptor descriptor) {
@@ -71,13 +64,5 @@ public final class Console {
   public void flush() {
     out.flush();
     err.flush();
-  }
-
-  public PrintWriter out() {
-    return out;
-  }
-
-  public PrintWriter err() {
-    return err;
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.report.SummarySection;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
@@ -85,9 +86,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       session.line("No custom policies.");
     }
     for (PolicyQueries.PolicySummary summary : policies) {
-      String unit = summary.rules() == 1 ? " rule" : " rules";
       if (summary.disabled() == null) {
-        session.line(summary.name() + ": " + summary.rules() + unit);
+        session.line(summary.name() + ": " + SummarySection.count(summary.rules(), "rule"));
       } else {
         session.line(summary.name() + ": DISABLED");
         session.line("  " + summary.disabled());

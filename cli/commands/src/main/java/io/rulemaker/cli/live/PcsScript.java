@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -13,6 +14,7 @@ import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,8 +28,10 @@ import java.util.regex.Pattern;
  * Imports a script of pcs commands by running the installed {@code pcs -f} on a temporary CIB. No
  * shell is involved, and only commands that edit the CIB are run, so that importing a script never
  * changes this host or a running cluster.
+ *
+ * @param pcs the name or path of the pcs program
  */
-final class PcsScript {
+record PcsScript(Path script, String pcs) {
   /** The oldest schema that has the current role names. pcs upgrades the CIB if necessary. */
   private static final String SCHEMA = "pacemaker-3.7";
 
@@ -50,17 +54,6 @@ final class PcsScript {
   /** The keywords that end the node list of {@code pcs cluster setup}. */
   private static final Set<String> COROSYNC_SECTIONS = Set.of("transport", "totem", "quorum");
 
-  private final Path script;
-  private final String pcs;
-
-  /**
-   * @param pcs the name or path of the pcs program
-   */
-  PcsScript(Path script, String pcs) {
-    this.script = script;
-    this.pcs = pcs;
-  }
-
   /** Runs the script and returns the resulting CIB. */
   Element run(Status defaultStatus) throws CibException {
     List<String> nodes = new ArrayList<>();
@@ -76,16 +69,12 @@ final class PcsScript {
         throw invalid(statement, "expected a pcs command that only edits the CIB, without -f");
       }
     }
-    try {
-      Path cib = Files.createTempFile("rulemaker-", ".xml");
-      try {
-        byte[] empty = CibWriter.write(emptyCib(nodes)).getBytes(StandardCharsets.UTF_8);
-        DurableFile.write(cib, empty, DurableFile.Access.PRESERVED);
-        edits.forEach(edit -> execute(edit, cib));
-        return ClusterReader.read(cib, defaultStatus);
-      } finally {
-        Files.deleteIfExists(cib);
-      }
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      Path cib = directory.file("cib.xml");
+      byte[] empty = CibWriter.write(emptyCib(nodes)).getBytes(StandardCharsets.UTF_8);
+      DurableFile.write(cib, empty, DurableFile.Access.PRIVATE);
+      edits.forEach(edit -> execute(edit, cib));
+      return ClusterReader.read(cib, defaultStatus);
     } catch (IOException e) {
       throw AdminException.cannotWrite("a temporary CIB", e);
     }
@@ -116,17 +105,13 @@ final class PcsScript {
 
   private static Element emptyCib(List<String> nodes) {
     Element cib =
-        new Element("cib").set("crm_feature_set", FEATURE_SET).set("validate-with", SCHEMA);
+        CibDocument.empty().set("crm_feature_set", FEATURE_SET).set("validate-with", SCHEMA);
     cib.set("admin_epoch", "0").set("epoch", "1").set("num_updates", "0");
-    Element configuration = cib.add(new Element("configuration"));
-    for (String section : List.of("crm_config", "nodes", "resources", "constraints")) {
-      configuration.add(new Element(section));
-    }
+    Element configuration = cib.child("configuration");
     for (int i = 0; i < nodes.size(); i++) {
-      Element node = configuration.child("nodes").add(new Element("node"));
-      node.set("id", String.valueOf(i + 1)).set("uname", nodes.get(i));
+      configuration.child("nodes").add("node", String.valueOf(i + 1)).set("uname", nodes.get(i));
     }
-    cib.add(new Element("status"));
+
     return cib;
   }
 

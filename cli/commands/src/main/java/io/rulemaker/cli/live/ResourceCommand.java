@@ -48,11 +48,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
       ClusterQueries.ResourceList filtered = all.only(devices);
       session.output.show(filtered, () -> print(view, filtered.resources(), text));
     } else if (ids) {
-      session.output.list(
-          cluster.resources.stream()
-              .flatMap(top -> top.primitives().stream())
-              .map(primitive -> primitive.id)
-              .toList());
+      session.output.list(cluster.primitives().stream().map(primitive -> primitive.id).toList());
     } else {
       session.output.show(
           all,

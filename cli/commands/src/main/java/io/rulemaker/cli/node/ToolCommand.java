@@ -41,7 +41,6 @@ public final class ToolCommand {
   private static final class LazyCluster implements LiveCluster, AutoCloseable {
     private final Caller caller;
     private LiveConnection connection;
-    private Admin admin;
 
     LazyCluster(Caller caller) {
       this.caller = caller;
@@ -49,10 +48,7 @@ public final class ToolCommand {
 
     @Override
     public Admin admin() {
-      if (admin == null) {
-        admin = new Admin(connection(), caller);
-      }
-      return admin;
+      return new Admin(connection(), caller);
     }
 
     @Override
