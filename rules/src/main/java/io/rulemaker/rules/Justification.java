@@ -8,6 +8,7 @@ import io.rulemaker.rules.fact.FailCount;
 import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.Quorum;
 import io.rulemaker.rules.fact.ResourceMeta;
 import io.rulemaker.rules.fact.ResourceParameter;
 import io.rulemaker.rules.fact.ResourceRole;
@@ -107,6 +108,8 @@ public record Justification(String rule, String file, List<String> facts, List<S
       return "%s has %s=%s".formatted(it.resource(), it.name(), it.value());
     } else if (fact instanceof ClusterOption it) {
       return "the cluster has %s=%s".formatted(it.name(), it.value());
+    } else if (fact instanceof Quorum it) {
+      return it.quorate() ? "the partition has quorum" : "the partition has no quorum";
     } else if (fact instanceof FailCount it) {
       return "%s has the fail count %s on %s".formatted(it.resource(), it.count(), it.node());
     } else if (fact instanceof LastStart it) {

@@ -136,9 +136,9 @@ public final class PolicySet {
   }
 
   private PolicySet withOnlyOverrides(List<BuiltInChange> kept) {
-    UserPolicies fewer = builtIn.overrides().withOnlyOverrides(kept);
-    BuiltInRules rules = builtIn.withOverrides(fewer.hasOverrides() ? fewer : null);
-    return new PolicySet(rules, user == null ? null : fewer, factOrder, cancelled, null);
+    PolicySet fewer = builtIn.overrides().withOnlyOverrides(kept);
+    return new PolicySet(
+        fewer.builtIn, user == null ? null : fewer.user, factOrder, cancelled, null);
   }
 
   /**

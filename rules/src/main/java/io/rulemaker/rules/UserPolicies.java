@@ -52,6 +52,10 @@ public final class UserPolicies {
   private final Set<Derivation> instanceDependent = new HashSet<>();
   private final boolean needsStatusPass;
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
+
+  /** The results of {@link #withOnlyOverrides}, whose knowledge bases are expensive to build. */
+  private final Map<List<BuiltInChange>, PolicySet> subsets = new ConcurrentHashMap<>();
+
   private KieBase base;
 
   private UserPolicies(Collection<PolicySource> sources, List<LoadedPolicy> policies) {
@@ -191,11 +195,15 @@ public final class UserPolicies {
   }
 
   /** Returns a copy that keeps only the given overrides of built-in rules. */
-  UserPolicies withOnlyOverrides(Collection<BuiltInChange> kept) {
-    UserPolicies fewer = new UserPolicies(sources, policies);
-    fewer.changes.values().forEach(each -> each.values().retainAll(kept));
-    fewer.changes.values().removeIf(Map::isEmpty);
-    return fewer;
+  PolicySet withOnlyOverrides(List<BuiltInChange> kept) {
+    return subsets.computeIfAbsent(
+        List.copyOf(kept),
+        key -> {
+          UserPolicies fewer = new UserPolicies(sources, policies);
+          fewer.changes.values().forEach(each -> each.values().retainAll(kept));
+          fewer.changes.values().removeIf(Map::isEmpty);
+          return PolicySet.builtIn().with(fewer);
+        });
   }
 
   /** Returns whether these policies override built-in rules. */

@@ -325,4 +325,81 @@ class CausesTest extends LiveConnectionTest {
             .formatted(ON_N1));
     assertTrue(replay("", "service-fails: app", "app").contains("(n1 has certified=true)"), output);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    relate  | ColocationSetting( together ) | new MandatoryColocation() | colocation c 10: web app
+    order   | OrderedActions() | new ActionOrder("start", "start", OrderEffect.BLOCK) | order o Optional: app web
+    """)
+  void namesOverrideThatStopsService(
+      String phase, String conditions, String conclusion, String constraint) throws IOException {
+    write(
+        "site.drl",
+        """
+    package io.rulemaker.policies.%1$s;
+    import io.rulemaker.rules.%1$s.*;
+    import io.rulemaker.rules.relate.*;
+    rule "mine" when %2$s then insertLogical( %3$s ); end
+    """
+            .formatted(phase, conditions, conclusion));
+
+    assertTrue(replay(constraint, "stop: app", "web").contains("rule \"mine\""), output);
+    assertFalse(replay(constraint, "stop: app", "app").contains("mine"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    OrderDemand("web", "app") | order o Mandatory: app web | node-lost: n1 | app | cycle.*"mine"
+    LeaveAlone("web", "audit") | order o Mandatory: app web | service-fails: app | app | web is frozen.*"mine"
+    OrderDemand("app", "dbs").withActions("start", "promote") | colocation c inf: web dbs:Promoted | stop: app | web | app is disabled.*"mine"
+    """)
+  void followsBlockedActionToItsRule(
+      String conclusion, String constraint, String step, String subject, String expected)
+      throws IOException {
+    policy("ClusterOption( name == \"audit\" )", conclusion);
+
+    String cause =
+        replay(
+            "location home app 100: n1\n" + constraint, "property: {audit: x}}, {" + step, subject);
+
+    assertTrue(cause.matches("(?s).*" + expected + ".*"), output);
+  }
+
+  @Test
+  void omitsOverriddenLimitAndFactWithoutValues() throws IOException {
+    policy("Quorum()", "FailureLimit(\"app\", 1)");
+    addRule("Quorum()", "FailureLimit(\"g\", 5)");
+
+    String cause = replay("group g app web", "service-fails: app", "app");
+
+    assertTrue(cause.contains("\"mine\""), output);
+    assertFalse(cause.contains("\"other\"") || cause.contains("exists"), output);
+  }
+
+  @Test
+  void creditsEachHealthScoreToItsRule() throws IOException {
+    policy("ClusterOption( name == \"audit\" )", "HealthScore(\"n1\", -500, \"hot\")");
+    addRule("Quorum()", "HealthScore(\"n1\", -1, \"hot\")");
+
+    String cause = replay("location home app 100: n1", "property: {audit: x}", "app");
+
+    assertTrue(cause.contains("(-500, hot) by rule \"mine\""), output);
+  }
+
+  @Test
+  void namesMinimumNumberOfInstances() throws IOException {
+    policy("Quorum()", "FailureLimit(\"db\", 9)");
+
+    String cause =
+        replay(
+            "clone webs web meta clone-min=3\norder o Mandatory: webs app", "standby: n3", "app");
+
+    assertTrue(cause.contains("requires 3 running instances (clone-min)"), output);
+  }
 }

@@ -32,6 +32,7 @@ final class CauseFinder {
   private final PromotionExplainer promotions;
   private final ResponsibleRules rules;
   private final LastKnownLocations history;
+  private final OverrideFinder overrides;
 
   CauseFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
     this.cluster = cluster;
@@ -41,6 +42,7 @@ final class CauseFinder {
     this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ true);
     this.rules = new ResponsibleRules(cluster, outcome);
     this.history = new LastKnownLocations(cluster);
+    this.overrides = new OverrideFinder(cluster, outcome);
   }
 
   Cause of(TransitionSummary.Fencing fencing) {
@@ -145,6 +147,7 @@ final class CauseFinder {
                     && outcome.of(each).get(each.placement.assigned()) == Role.PROMOTED)) {
       origin.addAll(failed.isEmpty() ? whyPrimaryLeft(first) : whyStopped(first, lastNode(first)));
       origin.addAll(obstacles.whyPromotedNowhere(first));
+      overrides.addTo(origin, first, Role.PROMOTED);
     }
     return origin.isEmpty()
         ? Optional.empty()
@@ -198,6 +201,7 @@ final class CauseFinder {
     if (from != null && staysFailed(resource)) {
       factors.add(0, failure(resource, from));
     }
+    overrides.addTo(factors, resource, Role.STARTED);
     return factors;
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.explain;
 
+import io.rulemaker.rules.place.LeaveAlone;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -10,13 +11,13 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds the conditions, such as maintenance mode, that affect a resource or node regardless of
  * scores.
  */
 final class ConditionExplainer {
-  static final String BLOCKED = "blocked by a failure that requires manual recovery";
 
   private final Cluster cluster;
   private final List<Condition> list = new ArrayList<>();
@@ -75,12 +76,25 @@ final class ConditionExplainer {
 
   private void addManagement(Resource resource, String owner) {
     if (resource.isBlocked()) {
-      addObstacle(owner, BLOCKED, "");
+      addObstacle(owner, describeBlock(cluster, resource), "");
     } else if (resource.seen.maintenance()) {
       addObstacle(owner, "in maintenance mode", "");
     } else if (!resource.isManaged() && !(resource.config.managed() && lacksFenceDevice())) {
-      addObstacle(owner, "unmanaged (is-managed=false)", "is-managed");
+      boolean configured = resource.config.meta("is-managed") != null;
+      addObstacle(owner, configured ? "unmanaged (is-managed=false)" : "unmanaged", "is-managed");
     }
+  }
+
+  /** Describes the state of a blocked resource. */
+  static String describeBlock(Cluster cluster, Resource resource) {
+    return Stream.of(cluster.userConclusions, cluster.placeConclusions)
+        .flatMap(drawn -> drawn.of(LeaveAlone.class).stream())
+        .filter(each -> FiredRules.concerns(each.resource(), resource))
+        .map(LeaveAlone::source)
+        .sorted()
+        .findFirst()
+        .map(reason -> reason.isBlank() ? "frozen" : "frozen (" + reason + ")")
+        .orElse("blocked by a failure that requires manual recovery");
   }
 
   private void addResourceConditions(Resource resource) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the actions and conditions that an action waits for. */
@@ -37,6 +38,15 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
 
   /** An awaited action, and why it does not run. */
   record Wait(Action awaited, Factor cause) {
+    /** Returns a wait whose text does not name the awaited action. */
+    static Wait note(Action awaited, Factor cause) {
+      return new Wait(awaited, cause.withImpact(Impact.BLOCKS));
+    }
+
+    static Wait note(Action awaited, String text) {
+      return note(awaited, Factor.of(Type.CONDITION, "", text));
+    }
+
     /** Words the wait. Of a chain of waiting resources, only the last step is reported. */
     Factor factor() {
       if (cause.impact() == Impact.BLOCKS) {
@@ -62,37 +72,60 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   List<Wait> blockingCauses(Action action, Function<Action, List<Factor>> whyStopped) {
     Set<Wait> found = new LinkedHashSet<>();
     if (!outcome.has(action)) {
-      follow(action, new HashSet<>(), whyStopped, found);
+      follow(action, new HashSet<>(), new HashSet<>(), whyStopped, found);
     }
     return List.copyOf(found);
   }
 
+  /** Follows the inputs of an action. {@code path} contains the actions that wait for it. */
   private void follow(
       Action action,
+      Set<Action> path,
       Set<Action> visited,
       Function<Action, List<Factor>> whyStopped,
       Set<Wait> found) {
     if (!visited.add(action)) {
       return;
     }
+    int known = found.size();
+    int minimum = action.minRunnablePredecessors();
+    if (minimum > 1 && !action.runnable()) {
+      found.add(Wait.note(action, "it requires " + minimum + " running instances (clone-min)"));
+    }
+    path.add(action);
     for (Link input : action.inputs) {
       Action other = input.other;
       boolean awaited =
           action.runnable()
               ? input.inGraph()
               : !other.runnable() && ((input.kinds() & BLOCKING) != 0 || action.blocker() == other);
-      if (awaited && !outcome.has(other)) {
+      if (awaited && other.runnable() && path.contains(other)) {
+        String names =
+            Stream.of(other, action)
+                .map(each -> each.resource == null ? each.key : each.resource.id)
+                .sorted()
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        found.add(Wait.note(other, "the orderings of " + names + " form a cycle"));
+      } else if (awaited && !outcome.has(other)) {
         List<Factor> causes = causes(action.resource, other, whyStopped);
-        causes.forEach(cause -> found.add(new Wait(other, cause)));
+        causes.stream().limit(1).forEach(cause -> found.add(new Wait(other, cause)));
+        causes.stream().skip(1).forEach(cause -> found.add(Wait.note(other, cause)));
         if (causes.isEmpty()) {
-          follow(other, visited, whyStopped, found);
+          follow(other, path, visited, whyStopped, found);
         }
       }
     }
+    path.remove(action);
     if (action.resource != null && action.resource.parent != null) {
       for (Action parentAction : action.resource.parent.plan.actionsCreatedFor(action.task())) {
-        follow(parentAction, visited, whyStopped, found);
+        follow(parentAction, new HashSet<>(), visited, whyStopped, found);
       }
+    }
+    if (found.size() > known && action.resource != null) {
+      new ResponsibleRules(cluster, outcome)
+          .ofOrderings(action.resource)
+          .forEach(rule -> found.add(Wait.note(action, rule)));
     }
   }
 
@@ -117,9 +150,12 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     }
 
     List<Condition> obstacles = ConditionExplainer.obstacles(cluster, resource);
-    return obstacles.isEmpty()
-        ? whyStopped.apply(other)
-        : List.of(obstacles.get(0).factor(resource.id));
+    if (obstacles.isEmpty()) {
+      return whyStopped.apply(other);
+    }
+    List<Factor> causes = new ResponsibleRules(cluster, outcome).ofConditions(resource);
+    causes.add(0, obstacles.get(0).factor(resource.id));
+    return causes;
   }
 
   /** Returns the nodes that must be fenced before an action runs. */

@@ -152,6 +152,9 @@ final class ObstacleFinder {
             collect(by.primary(), node, visited, obstacles);
           }
         }
+        if (obstacles.isEmpty() && start.blocker() != null) {
+          addBlockingReasons(start.blocker(), visited, obstacles);
+        }
         if (obstacles.isEmpty() && start.reason() != null) {
           obstacles.add(
               Factor.of(Type.CONDITION, part.id, "its start is blocked: " + start.reason()));
@@ -216,7 +219,6 @@ final class ObstacleFinder {
             .blockingCauses(action, other -> whyImpossible(other, visited))) {
       if (obstacles.stream().noneMatch(known -> known.text().equals(wait.cause().text()))) {
         obstacles.add(wait.factor());
-        obstacles.addAll(rules.ofOrderings(action.resource));
       }
     }
   }

@@ -19,6 +19,7 @@ import java.util.Set;
 
 /** Explains whether a resource runs on a node after the transition. */
 final class PlacementOutcomes {
+  private final Cluster cluster;
   private final TransitionOutcome outcome;
   private final RestartExplainer restarts;
   private final DependencyExplainer dependencies;
@@ -26,6 +27,7 @@ final class PlacementOutcomes {
   private final ObstacleFinder obstacles;
 
   PlacementOutcomes(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+    this.cluster = cluster;
     this.outcome = outcome;
     this.restarts = new RestartExplainer(outcome);
     this.dependencies = new DependencyExplainer(cluster, outcome);
@@ -100,10 +102,10 @@ final class PlacementOutcomes {
   }
 
   /** Returns the failures that block a resource on a node until an operator cleans them up. */
-  private static List<String> blocked(Resource resource, Node node) {
+  private List<String> blocked(Resource resource, Node node) {
     return resource.primitives().stream()
         .filter(part -> part.isBlocked() && part.seen.activeOn.contains(node))
-        .map(part -> part.id + " is " + ConditionExplainer.BLOCKED)
+        .map(part -> part.id + " is " + ConditionExplainer.describeBlock(cluster, part))
         .toList();
   }
 

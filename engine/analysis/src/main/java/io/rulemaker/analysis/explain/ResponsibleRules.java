@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,6 +81,11 @@ record ResponsibleRules(Cluster cluster, TransitionOutcome outcome) {
               each ->
                   each instanceof FailureLimit limit
                       && FiredRules.concerns(limit.resource(), resource)
+                      && resource.primitives().stream()
+                          .anyMatch(
+                              part ->
+                                  Objects.equals(
+                                      cluster.policyThresholds.get(part), limit.threshold()))
                       && FailCounts.recorded(resource, node).count() < Score.INFINITY);
       case ScoreSources.NO_CAPACITY ->
           rules(

@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -45,6 +46,15 @@ final class TransitionOutcome {
    */
   Map<Node, Role> of(Resource resource) {
     return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
+  }
+
+  /** Counts the named primitives that end on their assigned node with at least a role. */
+  long count(String name, Role role) {
+    return ResourceNames.resolve(cluster, name).stream()
+        .flatMap(each -> each.primitives().stream())
+        .filter(each -> each.placement.assigned() != null)
+        .filter(each -> !role.above(of(each).getOrDefault(each.placement.assigned(), Role.STOPPED)))
+        .count();
   }
 
   /** Returns whether the transition executes an action. */

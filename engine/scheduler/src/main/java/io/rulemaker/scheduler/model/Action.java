@@ -231,7 +231,10 @@ public final class Action {
         : ActionPrerequisite.NOTHING;
   }
 
-  /** Returns the action whose ordering made this one unrunnable, or null if there is none. */
+  /**
+   * Returns the action whose ordering or colocation made this one unrunnable, or null if there is
+   * none.
+   */
   public Action blocker() {
     return blocker;
   }

@@ -54,7 +54,7 @@ record ColocationDependents(Cluster cluster, Propagation propagation, Changes ch
             .ask(Phase.RELATE, fact, BlockDependent.class);
     for (Task task : List.of(Task.START, Task.PROMOTE)) {
       if (answers.contains(new BlockDependent(task.toString()))) {
-        block(by.dependent(), task, blocked.resource);
+        block(by.dependent(), task, blocked);
         ImpliedOrder reason = new ImpliedOrder(blocked.task(), task, false, Kind.BLOCK, rules);
         cluster.placementRecorder.ordered(blocked.resource, by.dependent(), reason);
       }
@@ -71,13 +71,14 @@ record ColocationDependents(Cluster cluster, Propagation propagation, Changes ch
         .anyMatch(action -> action == null || action.runnable());
   }
 
-  private void block(Resource dependent, Task task, Resource primary) {
+  private void block(Resource dependent, Task task, Action primary) {
     List<Action> actions = dependent.plan.actionsCreatedFor(task);
     for (int i = actions.size() - 1; i >= 0; i--) {
       Action action = actions.get(i);
       if (action.runnable() && action.intervalMs == 0) {
         action.forbid();
-        action.setReasonIfAbsent("colocation with " + primary.id);
+        action.setReasonIfAbsent("colocation with " + primary.resource.id);
+        action.setBlocker(primary);
         changes.changed(action);
         propagation.blockColocatedDependents(action);
         propagation.update(action);

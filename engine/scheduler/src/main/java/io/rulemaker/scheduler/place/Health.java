@@ -14,9 +14,11 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Converts node health to location preferences for every top-level resource (PL-9, H-1). */
 final class Health {
@@ -47,34 +49,35 @@ final class Health {
     }
   }
 
-  /** Adds one location preference per resource, containing the health scores of all nodes. */
+  /**
+   * Adds one location preference per resource and source, containing the health scores of all
+   * nodes.
+   */
   static void apply(Cluster cluster, Conclusions conclusions, ConclusionApplier applier) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
-    Map<Node, Integer> all = new LinkedHashMap<>();
-    Map<Node, Integer> untolerated = new LinkedHashMap<>();
-    String source = "";
+    Map<String, Map<Node, Integer>> all = new TreeMap<>();
+    Map<String, Map<Node, Integer>> untolerated = new TreeMap<>();
     for (HealthScore health : conclusions.of(HealthScore.class)) {
-      String ruleSource = applier.source(health, health.source());
-      source = ruleSource.compareTo(source) > 0 ? ruleSource : source;
-      Node node = applier.node(ruleSource, health.node());
+      String source = applier.source(health, health.source());
+      Node node = applier.node(source, health.node());
       if (node != null) {
-        all.merge(node, Score.clamp(health.score()), Score::add);
-        if (!tolerated.contains(health.node())) {
-          untolerated.merge(node, Score.clamp(health.score()), Score::add);
+        for (var table :
+            tolerated.contains(health.node()) ? List.of(all) : List.of(all, untolerated)) {
+          table
+              .computeIfAbsent(source, any -> new LinkedHashMap<>())
+              .merge(node, Score.clamp(health.score()), Score::add);
         }
       }
     }
-    if (all.isEmpty()) {
-      return;
-    }
     for (Resource resource : cluster.resources) {
       boolean tolerant = Booleans.isTrue(resource.config.meta("allow-unhealthy-nodes"));
-      Map<Node, Integer> scores = tolerant ? untolerated : all;
-      if (!scores.isEmpty()) {
-        cluster.prefer(
-            new LocationPreference(source, resource, scores, Role.UNKNOWN, Discovery.ALWAYS));
-      }
+      (tolerant ? untolerated : all)
+          .forEach(
+              (source, scores) ->
+                  cluster.prefer(
+                      new LocationPreference(
+                          source, resource, scores, Role.UNKNOWN, Discovery.ALWAYS)));
     }
   }
 }
