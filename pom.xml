@@ -36,7 +36,9 @@
     <junit.version>5.14.4</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <archunit.version>1.4.1</archunit.version>
-    <errorprone.version>2.31.0</errorprone.version>
+    <!-- Later versions do not run on JDK 17. -->
+    <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.12.15</nullaway.version>
     <!-- Earlier versions do not report the tests that an assumption in @BeforeAll skips. -->
     <surefire.version>3.6.0</surefire.version>
     <jacoco.version>0.8.13</jacoco.version>
@@ -209,6 +211,11 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-tools-api</artifactId>
         <version>4.3.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>1.0.0</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -3,9 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.rulemaker</groupId>
-    <artifactId>rulemaker</artifactId>
+    <artifactId>rulemaker-engine-modules</artifactId>
     <version>0.2.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>rulemaker-controller</artifactId>
   <name>Rulemaker controller</name>
@@ -15,6 +14,10 @@
     <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-scheduler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
