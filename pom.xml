@@ -259,6 +259,11 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-analysis</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -16,6 +16,7 @@
     <module>scheduler</module>
     <module>controller</module>
     <module>membership</module>
+    <module>simulator</module>
     <module>analysis</module>
     <module>admin</module>
     <module>tools</module>

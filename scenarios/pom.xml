@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-fencing</artifactId>
+      <artifactId>rulemaker-simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
