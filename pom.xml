@@ -31,17 +31,17 @@
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <jing.version>20241231</jing.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.35</logback.version>
-    <junit.version>5.14.4</junit.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.5.38</logback.version>
+    <junit.version>5.14.5</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.4.2</archunit.version>
     <!-- Later versions do not run on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
     <!-- Earlier versions do not report the tests that an assumption in @BeforeAll skips. -->
-    <surefire.version>3.6.0</surefire.version>
-    <jacoco.version>0.8.13</jacoco.version>
+    <surefire.version>3.6.1</surefire.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <!-- The JUnit tags of the other test tiers; see ./check. -DexcludedGroups=none runs all. -->
     <excludedGroups>system,long</excludedGroups>
     <!-- The conformance corpus, which is not part of this repository; see CONTRIBUTING.md. -->
@@ -133,7 +133,7 @@
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
-        <version>12.1.15</version>
+        <version>12.1.16</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
@@ -143,7 +143,7 @@
       <dependency>
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
-        <version>0.24.0</version>
+        <version>0.30.0</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
@@ -207,15 +207,9 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- The version that the test broker depends on is not published. -->
-        <groupId>org.apache.kafka</groupId>
-        <artifactId>kafka-tools-api</artifactId>
-        <version>4.3.1</version>
-      </dependency>
-      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
-        <version>1.0.0</version>
+        <version>1.0.1</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -353,17 +347,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.13.0</version>
+          <version>3.14.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -373,27 +367,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.3</version>
+          <version>3.1.4</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.6.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.44.5</version>
+          <version>2.46.1</version>
         </plugin>
         <!-- Only ./package runs this plugin. The "provided" scope covers the libraries of the
              integrations and of the console, which the packages include. -->
@@ -455,7 +449,8 @@
         <configuration>
           <java>
             <googleJavaFormat>
-              <version>1.24.0</version>
+              <!-- Later versions do not run on JDK 17. -->
+              <version>1.28.0</version>
             </googleJavaFormat>
             <removeUnusedImports/>
           </java>
@@ -497,6 +492,7 @@
               <dependency>
                 <groupId>org.codehaus.plexus</groupId>
                 <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <!-- Maven 3.8 cannot load later versions. -->
                 <version>2.15.0</version>
               </dependency>
               <dependency>
