@@ -33,6 +33,11 @@ final class CibParser {
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
     factory.setProperty(XMLInputFactory.IS_COALESCING, false);
+    // Keep the limits of Java 17. Those of Java 24 would reject a CIB with many escaped characters.
+    factory.setProperty("jdk.xml.maxElementDepth", "0");
+    factory.setProperty("jdk.xml.elementAttributeLimit", "10000");
+    factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
+    factory.setProperty("jdk.xml.totalEntitySizeLimit", "50000000");
     // Without a reporter the JDK prints some errors to standard error before it throws them.
     factory.setXMLReporter((message, type, related, location) -> {});
     return factory;

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,19 @@ class CibReaderTest {
   void limitsTheIndentationOfDeeplyNestedElements() throws CibException {
     String text = "<cib>" + "<a>".repeat(190) + "<b/>".repeat(1000) + "</a>".repeat(190) + "</cib>";
     assertTrue(CibWriter.write(CibReader.parse(text, "in.xml")).length() < 15 * text.length());
+  }
+
+  @Test
+  void readsManyEscapedCharacters() throws CibException {
+    String text = "<cib a='" + "&quot;".repeat(200_000) + "'/>";
+    assertEquals(200_000, CibReader.parse(text, "in.xml").get("a").length());
+  }
+
+  @Test
+  void readsManyAttributes() throws CibException {
+    String attributes =
+        IntStream.range(0, 300).mapToObj(" a%d='1'"::formatted).collect(Collectors.joining());
+    assertEquals("1", CibReader.parse("<cib" + attributes + "/>", "in.xml").get("a299"));
   }
 
   @Test
