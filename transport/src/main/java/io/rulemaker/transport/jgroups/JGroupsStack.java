@@ -77,6 +77,8 @@ final class JGroupsStack {
       FailureDetector detector)
       throws Exception { // JGroups declares the generic Exception.
     prepare(transport, sockets);
+    // On Java 21, a few virtual threads that block while holding a lock would stall all others.
+    transport.useVirtualThreads(false);
     MergeGrace grace = new MergeGrace(() -> detector.timeout().ms() + MERGE_GRACE_MS);
     JChannel channel =
         new JChannel(
