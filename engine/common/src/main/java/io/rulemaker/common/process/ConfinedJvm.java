@@ -174,6 +174,8 @@ public final class ConfinedJvm {
     List<String> confining = new ArrayList<>(List.of(JAVA));
     confining.addAll(COMMON_OPTIONS);
     confining.addAll(List.of("-Xmx32m", "-XX:TieredStopAtLevel=1"));
+    // The warning of Java 24 and later would hide the reason for a failure of the process.
+    confining.add("--enable-native-access=ALL-UNNAMED");
     // JNA finds its library in, or unpacks it into, one of these directories.
     for (String property : List.of("java.io.tmpdir", "jna.tmpdir", "jna.boot.library.path")) {
       if (System.getProperty(property) != null) {

@@ -43,10 +43,11 @@ class ConfinedJvmTest {
       attempt("chmod", () -> Files.setPosixFilePermissions(secret, Set.of()));
       attempt("delete", () -> Files.deleteIfExists(secret));
       attempt("connect", () -> new Socket("127.0.0.1", Integer.parseInt(arguments[1])));
-      attempt("program", () -> new ProcessBuilder(arguments[3], "-version").start());
       ProcessHandle.of(Long.parseLong(arguments[4])).ifPresent(ProcessHandle::destroyForcibly);
       System.out.println();
       System.in.read();
+      // This comes last, because Java 25 closes standard input when it fails.
+      attempt("program", () -> new ProcessBuilder(arguments[3], "-version").start());
     }
 
     private static void attempt(String name, Callable<?> action) {
@@ -126,6 +127,7 @@ class ConfinedJvmTest {
       String errors = new String(intruder.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
       assertEquals(List.of("granted: input", "environment: [LC_ALL]"), succeeded, errors);
+      assertNull(intruder.inputReader(StandardCharsets.UTF_8).readLine());
       assertEquals(0, intruder.waitFor(), errors);
       assertNull(listener.accept());
       assertFalse(Files.exists(directory.resolve("created")));
