@@ -9,9 +9,14 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.tools.common.CallingProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,36 +30,8 @@ import picocli.CommandLine.ParseResult;
 public final class ServiceCommands implements HostedCommands {
   private static final String STATUS = "status";
 
-  /**
-   * The subcommands that use nothing but the admin API, by command. A command that uses files, the
-   * terminal or the environment must not be listed, because it would use those of the service.
-   */
-  static final Map<String, Set<String>> SUBCOMMANDS =
-      Map.of(
-          "resource",
-          Set.of(
-              "list",
-              "where",
-              "param",
-              "meta",
-              "move",
-              "ban",
-              "clear",
-              "start",
-              "stop",
-              "manage",
-              "unmanage",
-              "restart",
-              "cleanup",
-              "refresh"),
-          "node",
-          Set.of("list", "standby", "online", "maintenance", "ready", "attribute"),
-          "property",
-          Set.of("list", "set", "unset"),
-          "configure",
-          Set.of("show", "delete"),
-          "cluster",
-          Set.of("watchdog"));
+  /** The subcommands that use nothing but the admin API, by command. */
+  static final Map<String, List<String>> SUBCOMMANDS = readSubcommands();
 
   /** The options that select another member, or that run until the user interrupts them. */
   private static final Set<String> LOCAL_OPTIONS =
@@ -91,6 +68,18 @@ public final class ServiceCommands implements HostedCommands {
     return exitCode;
   }
 
+  private static Map<String, List<String>> readSubcommands() {
+    try (InputStream list = ServiceCommands.class.getResourceAsStream("hosted-commands")) {
+      return new String(list.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .map(line -> List.of(line.split("[: ]+")))
+          .collect(Collectors.toMap(line -> line.get(0), line -> line.subList(1, line.size())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private static boolean isHosted(CommandLine commandLine, String[] words) {
     ParseResult result;
     try {
@@ -105,7 +94,7 @@ public final class ServiceCommands implements HostedCommands {
     boolean listed =
         words[0].equals(STATUS)
             || command.userObject() instanceof DefineCommand
-            || SUBCOMMANDS.getOrDefault(words[0], Set.of()).contains(command.name());
+            || SUBCOMMANDS.getOrDefault(words[0], List.of()).contains(command.name());
     return listed && result.matchedOptions().stream().noneMatch(ServiceCommands::isLocal);
   }
 

@@ -1,29 +1,140 @@
 package io.rulemaker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the launcher script of a checkout. */
+/** Tests the launchers of a checkout and of a package. */
 class LauncherTest {
+  /** A JVM that prints its arguments, and writes the class archive that they name. */
+  private static final String ARCHIVING_JVM =
+      """
+      for word; do
+        case $word in -XX:SharedArchiveFile=*) echo classes > "${word#*=}" ;; esac
+      done
+      echo "$@"
+      """;
+
+  private Path home;
+
+  @BeforeEach
+  void createHome(@TempDir Path directory) throws IOException {
+    home = Files.createDirectory(directory.toRealPath().resolve("with space"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"verify", "explore"})
-  void namesJarThatCannotBeRead(String command, @TempDir Path directory) throws Exception {
-    Path home = directory.toRealPath();
-    Path launcher = Files.copy(Path.of("../../rulemaker"), home.resolve("rulemaker"));
-    Path jar = home.resolve("repository/library.jar");
-    Files.writeString(
-        Files.createDirectories(home.resolve("cli/dist/target")).resolve("classpath"),
-        jar.toString());
-    Process process = new ProcessBuilder("bash", launcher.toString(), command).start();
-    String error = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(error.contains("rulemaker: cannot read " + jar), error);
-    assertEquals(70, process.waitFor());
+  void namesJarThatCannotBeRead(String command) throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+    Path jar = home.resolve("lib/program.jar");
+    Files.delete(jar);
+
+    ChildCommand result = shell("./rulemaker " + command);
+
+    assertTrue(result.output().contains("rulemaker: cannot read " + jar), result.output());
+    assertEquals(70, result.exitCode());
+  }
+
+  @Test
+  void checkoutNeedsNoGnuOptions() throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+    String script =
+        """
+        readlink() { [ "$1" != -f ] && command readlink "$@"; }
+        sed() { [ "$1" != -i ] && command sed "$@"; }
+        stat() { [ "$2" = -f ] && echo 1 1; }
+        export -f readlink sed stat
+        mkdir bin && ln -s ../rulemaker bin/link && bin/link replay a.yaml
+        """;
+
+    String output = shell(script).output();
+
+    assertTrue(output.contains("SharedArchiveFile=" + home + "/.rulemaker/offline-"), output);
+    assertTrue(
+        output.endsWith("-ecj:" + home + "/lib/program.jar io.rulemaker.cli.Main replay a.yaml\n"),
+        output);
+  }
+
+  /** The files of an upgrade have the time of their commit, which can precede the archive. */
+  @Test
+  void replacesClassArchiveOnlyIfJarChanges() throws IOException {
+    Launchers.install(home, ARCHIVING_JVM);
+    ChildCommand first = shell("./rulemaker verify");
+    assertEquals(first, shell("./rulemaker verify"));
+
+    Files.setLastModifiedTime(home.resolve("lib/program.jar"), FileTime.fromMillis(0));
+
+    assertNotEquals(first, shell("./rulemaker verify"));
+    assertEquals(1, shell("ls .rulemaker").output().lines().count());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node run, CompilationMode=quick-only",
+    "witness run, MaxHeapSize=50331648",
+    "replay, CICompilerCount=1"
+  })
+  void jvmAcceptsTheArgumentFiles(String command, String flag) throws IOException {
+    installWithRealJvm("-XX:+PrintCommandLineFlags --version");
+
+    ChildCommand result = shell("./rulemaker " + command + " 2> errors");
+
+    assertTrue(result.output().contains("-XX:" + flag), result.output());
+    assertEquals("", Files.readString(home.resolve("errors")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"./rulemaker verify", "LANG=C ./rulemaker node run"})
+  void passesNonAsciiParametersToAgentsWithoutLocale(String line) throws IOException {
+    Path classes = Path.of("target/test-classes").toAbsolutePath();
+    installWithRealJvm("-cp '" + classes + "' '" + AgentCaller.class.getName() + "'");
+
+    assertEquals(new ChildCommand(0, "délai\n"), shell(line));
+  }
+
+  /** Installs a JVM that runs the given arguments with the argument files of the launcher. */
+  private void installWithRealJvm(String arguments) throws IOException {
+    Launchers.install(
+        home,
+        """
+        case $* in *-Xshare:* | *-version) exit 1 ;; esac
+        for word; do
+          shift
+          case $word in @*) set -- "$@" "$word" ;; esac
+        done
+        exec '%s/bin/java' "$@" %s
+        """
+            .formatted(System.getProperty("java.home"), arguments));
+  }
+
+  private ChildCommand shell(String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true);
+    builder.environment().keySet().retainAll(List.of("PATH"));
+    builder.environment().put("JAVA_HOME", home.resolve("runtime").toString());
+    Process process = builder.directory(home.toFile()).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new ChildCommand(process.onExit().join().exitValue(), output);
+  }
+
+  /** Starts a process that prints a variable. */
+  static final class AgentCaller {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+      ProcessBuilder agent = new ProcessBuilder("printenv", "OCF_RESKEY_name").inheritIO();
+      agent.environment().put("OCF_RESKEY_name", "délai");
+      agent.start().waitFor();
+    }
   }
 }

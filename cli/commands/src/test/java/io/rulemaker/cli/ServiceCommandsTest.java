@@ -65,12 +65,7 @@ class ServiceCommandsTest {
 
   @BeforeEach
   void installPackage() throws IOException {
-    for (String directory : List.of("lib", "bin", "commands")) {
-      Files.createDirectory(home.resolve(directory));
-    }
-    Files.createFile(home.resolve("lib/program.jar"));
-    Files.copy(ROOT.resolve("rulemaker"), home.resolve("rulemaker"));
-    ChildCommand.script(home.resolve("bin/java"), "all=$*; echo \"JVM${all##*.Main}\"");
+    Launchers.install(home, "all=$*; echo \"JVM${all##*.Main}\"");
     installClient(100); // so that the result does not depend on the load
   }
 
@@ -161,6 +156,18 @@ class ServiceCommandsTest {
     assertStartsJvm("node output vip");
     assertStartsJvm("resource --help");
     assertStartsJvm("status @" + file);
+  }
+
+  @Test
+  void launcherSendsOnlyListedCommandsToTheClient() throws IOException {
+    ChildCommand.script(home.resolve("commands/tool-client"), "echo client");
+
+    for (String line : List.of("status", "property unset a", "cluster watchdog enable")) {
+      assertEquals("client\n", shell("./rulemaker " + line).output(), line);
+    }
+    for (String line : List.of("node run", "cluster stop", "statuses", "survive")) {
+      assertStartsJvm(line);
+    }
   }
 
   @Test
@@ -460,7 +467,6 @@ class ServiceCommandsTest {
   private ChildCommand shell(String script) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true);
     builder.environment().keySet().retainAll(List.of("PATH"));
-    builder.environment().put("JAVA_HOME", home.toString());
     builder.environment().put("RULEMAKER_SOCKET", "s");
     Process process = builder.directory(home.toFile()).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);

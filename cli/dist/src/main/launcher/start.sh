@@ -1,0 +1,79 @@
+# shellcheck shell=bash disable=SC2154
+# The common part of both launchers, which set these variables:
+#   self    the path of the launcher        jars    the jars of the program
+#   java    the path of the JVM             state   the directory for class archives
+# The user can set these:
+#   RULEMAKER_JAVA_OPTS   additional JVM options
+#   RULEMAKER_DEBUG=1     enable logging, and stack traces for unexpected errors
+
+launcher_files=${BASH_SOURCE[0]%/*}
+# shellcheck source=cli/dist/src/main/launcher/class-archive.sh
+. "$launcher_files/class-archive.sh"
+
+# A launcher can change these defaults.
+main=io.rulemaker.cli.Main
+options=("@$launcher_files/common.options")
+unarchived_classpath= # goes last, so that the class archive stays valid
+batch_archive=        # the class archive for long computations
+
+fail() {
+  echo "rulemaker: $1" >&2
+  exit 70
+}
+
+require_readable() {
+  local jar
+  for jar; do
+    [ -r "$jar" ] || fail "cannot read $jar: make it readable for this user, or build or install Rulemaker again"
+  done
+}
+
+# Passes a listed command to the node service, which avoids the start of a JVM. If the service
+# cannot run it, the client runs the launcher again with --own-process.
+run_in_service() {
+  local list=$1 client=$2 prefix
+  shift 2
+  local words="${1:-} ${2:-} "
+  [[ -z ${RULEMAKER_JAVA_OPTS:-}${RULEMAKER_DEBUG:-} && -x /usr/bin/perl && -x $client ]] || return 0
+  [ "$words" != "node run " ] || return 0
+  while IFS=: read -r prefix _; do
+    [[ $prefix != [a-z]* || $words != "$prefix "* ]] || break
+  done < "$list"
+  [ -z "$prefix" ] || RULEMAKER=$self PERL5OPT='' exec "$client" "$@"
+}
+
+# Replaces this process with the JVM. The command selects the argument files and the class archive.
+start_jvm() {
+  [ "${1:-}" != --own-process ] || shift
+  local files file kind=classes quiet=quiet classpath trim=-XX:TrimNativeHeapInterval=60000
+  [ -z "${RULEMAKER_DEBUG:-}" ] || quiet=
+  case "${1:-} ${2:-}" in
+    "node run") files=node ;;
+    "witness run") files="short witness" ;;
+    "try executors") files="node $quiet" kind=$batch_archive ;; # measures the leader as a service
+    "conformance "* | "explore "* | "bench "* | "try "*) files=$quiet kind=$batch_archive ;;
+    "replay "* | "policy check" | "policy test") files="short offline $quiet" kind=offline ;;
+    *) files="short $quiet" ;;
+  esac
+  for file in $files; do options+=("@$launcher_files/$file.options"); done
+  if [[ $files == node* ]]; then
+    # The JVM raises this limit, but agents get the original one.
+    options+=(-Drulemaker.open-files="$(ulimit -Sn)")
+    # Return the memory that the JIT compiler has freed to the system. This needs JDK 17.0.9.
+    if "$java" $trim -version > /dev/null 2>&1; then options+=("$trim"); fi
+  fi
+  # Java 18 and later encode the parameters of agents as the locale specifies, by default in ASCII.
+  if [[ $files == node* || -z ${LC_CTYPE:-}${LANG:-} ]]; then
+    export LC_ALL=${LC_ALL:-C.UTF-8} 2> /dev/null
+  fi
+
+  require_readable "${jars[@]}"
+  printf -v classpath %s: "${jars[@]}"
+  classpath=${classpath:0:${#classpath}-1}
+  [ -z "$kind" ] || use_class_archive "$kind"
+
+  [ ! /usr/bin/rulemaker -ef "$self" ] || self=rulemaker # the name to print in hints
+  export RULEMAKER_LAUNCHER=$self
+  # shellcheck disable=SC2086  # several options may be given
+  exec "$java" "${options[@]}" ${RULEMAKER_JAVA_OPTS:-} -cp "$classpath$unarchived_classpath" "$main" "$@"
+}
