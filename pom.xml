@@ -44,8 +44,6 @@
     <jacoco.version>0.8.16</jacoco.version>
     <!-- The JUnit tags of the other test tiers; see ./check. -DexcludedGroups=none runs all. -->
     <excludedGroups>system,long</excludedGroups>
-    <!-- The conformance corpus, which is not part of this repository; see CONTRIBUTING.md. -->
-    <rulemaker.cts>${maven.multiModuleProjectDirectory}/../shared/cts-scheduler</rulemaker.cts>
     <!-- The number of JVMs that share the test classes of a module. Each JVM costs several seconds
          of CPU time to warm up, so only modules with many tests raise it. -->
     <test.processes>1</test.processes>
@@ -427,7 +425,6 @@
           <forkCount>${test.processes}</forkCount>
           <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
           <systemPropertyVariables>
-            <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
             <!-- The test JVMs of all modules share the policies that they compile. -->
             <rulemaker.policy.cache>${maven.multiModuleProjectDirectory}/target/policy-cache</rulemaker.policy.cache>
           </systemPropertyVariables>

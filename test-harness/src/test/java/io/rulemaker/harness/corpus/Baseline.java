@@ -60,7 +60,8 @@ public final class Baseline {
     }
     StringBuilder text = new StringBuilder();
     text.append("# Levels that pass, by case of the conformance corpus. Rewritten by\n");
-    text.append("# mvn -pl test-harness test -Dtest=CorpusTest -Drulemaker.cts.rewrite=true\n");
+    text.append(
+        "# mvn -pl test-harness test -Dtest=CorpusTest -Drulemaker.cts=DIR -Drulemaker.cts.rewrite=true\n");
     lines.forEach((name, levels) -> text.append(name).append(": ").append(levels).append('\n'));
     Files.writeString(file, text.toString());
   }

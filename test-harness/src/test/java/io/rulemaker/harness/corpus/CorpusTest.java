@@ -1,12 +1,9 @@
 package io.rulemaker.harness.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Scheduler;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +26,8 @@ class CorpusTest {
 
   @Test
   void hasNoRegressionsAgainstBaseline() throws Exception {
-    Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
-    assumeTrue(
-        Files.isDirectory(directory.resolve("xml")),
-        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
-    Corpus corpus = Corpus.open(directory);
+    Corpus corpus = ConfiguredCorpus.open();
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
-    assertFalse(corpus.cases().isEmpty(), "no complete case in " + directory);
     List<CaseResult> results =
         new CorpusRun(corpus, scheduler, CLOCK_SECONDS).run(corpus.cases(), 2);
     new CorpusReport(results).table().forEach(System.out::println);

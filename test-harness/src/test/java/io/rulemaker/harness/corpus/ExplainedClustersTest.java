@@ -3,7 +3,6 @@ package io.rulemaker.harness.corpus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.Standing;
@@ -24,8 +23,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.summary.TransitionSummary;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +39,7 @@ class ExplainedClustersTest {
 
   @Test
   void explainedLocationsMatchSimulatedLocations() throws Exception {
-    Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
-    assumeTrue(
-        Files.isDirectory(directory.resolve("xml")),
-        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
-    Corpus corpus = Corpus.open(directory);
+    Corpus corpus = ConfiguredCorpus.open();
     List<String> differences = new ArrayList<>();
     int places = 0;
     for (CorpusCase each : corpus.cases()) {

@@ -1,14 +1,10 @@
 package io.rulemaker.harness.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,12 +24,7 @@ class InputPathsTest {
 
   @Test
   void decisionDoesNotDependOnTheInputPath() throws IOException, CibException {
-    Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
-    assumeTrue(
-        Files.isDirectory(directory.resolve("xml")),
-        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
-    Corpus corpus = Corpus.open(directory);
-    assertFalse(corpus.cases().isEmpty(), "no complete case in " + directory);
+    Corpus corpus = ConfiguredCorpus.open();
 
     Map<String, List<String>> differences = new TreeMap<>();
     for (CorpusCase each : corpus.cases()) {

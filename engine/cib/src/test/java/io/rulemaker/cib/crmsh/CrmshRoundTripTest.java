@@ -113,7 +113,7 @@ class CrmshRoundTripTest extends CrmshTest {
   void fallsBackToXmlForElementsThatCrmshCannotExpress() throws EditException {
     configuration.add(
         read(
-            """
+"""
 <constraints><rsc_location id="l" rsc="a"><rule id="r" score="1"><rule id="r2"><expression id="e" attribute="x" operation="defined"/></rule></rule></rsc_location></constraints>
 """,
             "constraints"));
@@ -135,11 +135,10 @@ class CrmshRoundTripTest extends CrmshTest {
   @Test
   void roundTripsConfigurationsOfConformanceCorpus()
       throws IOException, CibException, EditException {
-    Path corpus =
-        Path.of(System.getProperty("rulemaker.cts", "../../../shared/cts-scheduler"), "xml");
+    String directory = System.getProperty("rulemaker.cts");
     Assumptions.assumeTrue(
-        Files.isDirectory(corpus),
-        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
+        directory != null, "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
+    Path corpus = Path.of(directory, "xml");
     List<Path> files;
     try (Stream<Path> all = Files.list(corpus)) {
       files = all.filter(file -> file.toString().endsWith(".xml")).sorted().toList();

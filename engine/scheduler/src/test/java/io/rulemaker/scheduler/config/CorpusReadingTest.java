@@ -19,19 +19,16 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every recorded cluster in the conformance corpus can be read. Skipped if the corpus is
- * missing.
+ * not specified.
  */
 class CorpusReadingTest {
-  private static final Path DIRECTORY =
-      Path.of(System.getProperty("rulemaker.cts", "../../../shared/cts-scheduler"), "xml");
-
   @Test
   void readsConfigurationOfEveryCibInCorpus() throws Exception {
+    String directory = System.getProperty("rulemaker.cts");
     assumeTrue(
-        Files.isDirectory(DIRECTORY),
-        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
+        directory != null, "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     List<Path> files;
-    try (Stream<Path> list = Files.list(DIRECTORY)) {
+    try (Stream<Path> list = Files.list(Path.of(directory, "xml"))) {
       files = list.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     }
     List<String> failures = new ArrayList<>();
