@@ -31,6 +31,21 @@ class SurviveLabTest {
   /** The rounding tolerance in seconds, because the report gives whole seconds. */
   private static final double ROUNDED = 0.5;
 
+  /**
+   * Makes every start of the web server take the same time, because the prediction repeats the
+   * duration of the last one. The agent reads this file. By itself, it sleeps for a second whenever
+   * its first check runs before the server has written its PID file. The fixed delay exceeds the
+   * monitor interval, which the measurement includes and the prediction does not.
+   */
+  private static final String STEADY_START =
+      """
+      . /etc/apache2/envvars
+      if [ "$__OCF_ACTION" = start ]; then
+        sleep 2
+        sleep() { command sleep 0.02; }
+      fi
+      """;
+
   private static LiveCluster cluster;
   private static WebMonitor client;
   private final List<String> wrong = new ArrayList<>();
@@ -49,9 +64,14 @@ class SurviveLabTest {
             "apache2",
             "curl",
             "/usr/lib/ocf/resource.d/heartbeat/IPaddr2");
+    cluster.lab().write("node1", "/shared/steady-start", "644", STEADY_START);
+    String parameters = "<instance_attributes id=\"httpd-p\">";
+    String steady = "<nvpair id='httpd-e' name='envfiles' value='/shared/steady-start'/>";
     // A short monitor interval reduces the variance of the failure detection time.
     cluster.configure(
-        WebConfiguration.web(cluster.address(), true).replace("\"10s\"", "\"500ms\""));
+        WebConfiguration.web(cluster.address(), true)
+            .replace(parameters, parameters + steady)
+            .replace("\"10s\"", "\"500ms\""));
     client = new WebMonitor(cluster.lab(), cluster.address(), ASK_EVERY_MS);
   }
 
