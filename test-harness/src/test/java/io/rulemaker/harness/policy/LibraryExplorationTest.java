@@ -54,7 +54,7 @@ class LibraryExplorationTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      Duration timeout = SEARCH_TIMEOUT.multipliedBy(LibraryTest.policies().count());
+      Duration timeout = Duration.ofSeconds(300 + 100L * RUNS); // 14 hours by default
       assertTrue(searches.waitFor(timeout.toSeconds(), TimeUnit.SECONDS), "the searches timed out");
     } finally {
       searches.destroyForcibly();
