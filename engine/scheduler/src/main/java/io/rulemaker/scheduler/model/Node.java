@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A host on which resources can run: a member, an executor, a remote node, a guest or a bundle
@@ -12,6 +13,9 @@ import java.util.Map;
  * reader and during assignment.
  */
 public final class Node {
+  /** The node attributes that never change, and that an executor cannot override. */
+  public static final Set<String> FIXED_ATTRIBUTES = Set.of("#uname", "#id", "#kind");
+
   /** The configured node id. */
   public final String id;
 

@@ -26,10 +26,6 @@ import java.util.stream.Collectors;
  * custom policies, because they must not prevent a probe. Valid once placement has finished.
  */
 public final class ExecutorScope {
-  /** The node attributes that never change, and that an executor cannot override. */
-  private static final Set<String> FIXED_ATTRIBUTES =
-      Set.of(NodeAttributeResolver.NAME, "#id", "#kind");
-
   private final Cluster cluster;
   private final List<Node> executors;
   private final Set<String> constraintIds;
@@ -78,7 +74,7 @@ public final class ExecutorScope {
         for (Colocation colocation : part.placement.dependentColocations) {
           if (colocation.score() >= Score.INFINITY
               && colocation.dependentRole() == Role.UNKNOWN
-              && FIXED_ATTRIBUTES.contains(colocation.attribute())
+              && Node.FIXED_ATTRIBUTES.contains(colocation.attribute())
               && (!colocation.explicit() || constraintIds.contains(colocation.id()))) {
             nodes.or(excludedBy(colocation));
           }
@@ -91,6 +87,9 @@ public final class ExecutorScope {
   /** Returns the nodes that match no node on which the primary of a colocation may run. */
   private BitSet excludedBy(Colocation colocation) {
     BitSet nodes = excludedForAll(colocation.primary().primitives());
+    if (nodes.isEmpty()) {
+      return nodes;
+    }
     Set<String> possibleValues =
         cluster.nodes.stream()
             .filter(node -> !nodes.get(node.index))

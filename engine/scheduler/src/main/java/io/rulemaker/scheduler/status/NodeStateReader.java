@@ -21,7 +21,6 @@ import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** Reads the attributes and state of cluster nodes from {@code <node_state>} (ST-1 to ST-9). */
 final class NodeStateReader {
@@ -79,7 +78,7 @@ final class NodeStateReader {
     NvSets.merge(cluster, attributes, "instance_attributes", RuleInput.none(), merged, null);
     if (node.isExecutor()) {
       // An executor sets its own attributes, and must not evade a ban by posing as another node.
-      merged.keySet().removeAll(Set.of("#uname", "#id", "#kind"));
+      merged.keySet().removeAll(Node.FIXED_ATTRIBUTES);
     }
     node.override(merged);
   }
