@@ -90,13 +90,13 @@ class UserPoliciesTest {
       quoteCharacter = '`',
       textBlock =
           """
-ClusterNode( name == "web1" )                   | "db"  | ``
-ClusterNode( name == "web3" )                   | "db"  | the cluster has no node 'web3'; did you mean 'web1'
-ClusterNode( name in ( "web1", "x" ) )          | "db"  | the cluster has no node 'x'; configured: web1, web2
-NodeAttribute( node != "wbe2", value == "any" ) | "db"  | the cluster has no node 'wbe2'; did you mean 'web2'
-not Running( resource == "dbs" )                | "db"  | the cluster has no resource 'dbs'; did you mean 'db'
-ClusterNode( online )                           | "cms" | the cluster has no resource 'cms'; configured: db
-""")
+        ClusterNode( name == "web1" )                   | "db"  | ``
+        ClusterNode( name == "web3" )                   | "db"  | the cluster has no node 'web3'; did you mean 'web1'
+        ClusterNode( name in ( "web1", "x" ) )          | "db"  | the cluster has no node 'x'; configured: web1, web2
+        NodeAttribute( node != "wbe2", value == "any" ) | "db"  | the cluster has no node 'wbe2'; did you mean 'web2'
+        not Running( resource == "dbs" )                | "db"  | the cluster has no resource 'dbs'; did you mean 'db'
+        ClusterNode( online )                           | "cms" | the cluster has no resource 'cms'; configured: db
+        """)
   void reportsUnknownNodeAndResourceNames(String condition, String resource, String expected)
       throws PolicyException {
     String drl =
@@ -117,12 +117,12 @@ ClusterNode( online )                           | "cms" | the cluster has no res
       delimiter = '|',
       textBlock =
           """
-Running( $r : resource, $n : node )                                                      | 0
-ResourceMeta( $r : resource ) Running( resource == $r, $n : node )                       | 0
-ResourceMeta( $r : resource ) Running( $n : node, resource != $r )                       | 1
-ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( node == $n )         | 1
-ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == $r )     | 0
-""")
+        Running( $r : resource, $n : node )                                                      | 0
+        ResourceMeta( $r : resource ) Running( resource == $r, $n : node )                       | 0
+        ResourceMeta( $r : resource ) Running( $n : node, resource != $r )                       | 1
+        ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( node == $n )         | 1
+        ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == $r )     | 0
+        """)
   void detectsRulesThatDependOnPlacementOfOtherResources(String conditions, int count)
       throws PolicyException {
     String drl =

@@ -74,28 +74,28 @@ class ChangedRulesTest {
 
     String cib() {
       return """
-<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="%d"
-    dc-uuid="1">
-  <configuration>
-    <crm_config><cluster_property_set id="o">
-      <nvpair id="o1" name="stonith-enabled" value="%b"/>%s
-    </cluster_property_set></crm_config>
-    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-    <resources>%s</resources>
-    <constraints>%s</constraints>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
-      <lrm id="1"><lrm_resources/></lrm>
-    </node_state>
-    <node_state id="2" uname="n2" in_ccm="%b" crmd="online" join="member" expected="member">
-      <transient_attributes id="2"><instance_attributes id="t2">%s</instance_attributes>
-      </transient_attributes>
-      <lrm id="2"><lrm_resources>%s</lrm_resources></lrm>
-    </node_state>
-  </status>
-</cib>
-"""
+        <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="%d"
+            dc-uuid="1">
+          <configuration>
+            <crm_config><cluster_property_set id="o">
+              <nvpair id="o1" name="stonith-enabled" value="%b"/>%s
+            </cluster_property_set></crm_config>
+            <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+            <resources>%s</resources>
+            <constraints>%s</constraints>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+              <lrm id="1"><lrm_resources/></lrm>
+            </node_state>
+            <node_state id="2" uname="n2" in_ccm="%b" crmd="online" join="member" expected="member">
+              <transient_attributes id="2"><instance_attributes id="t2">%s</instance_attributes>
+              </transient_attributes>
+              <lrm id="2"><lrm_resources>%s</lrm_resources></lrm>
+            </node_state>
+          </status>
+        </cib>
+        """
           .formatted(
               quorate ? 1 : 0, lost, options, resources, constraints, !lost, attributes, history);
     }
@@ -398,12 +398,12 @@ class ChangedRulesTest {
         directory.resolve("mine.drl"), text.replace("$node, $score", "$node, 2 * $score"));
     String test =
         """
-- name: it counts twice
-  given:
-    - ConfiguredResource: {id: db, kind: PRIMITIVE, managed: true, stickiness: 7}
-    - Running: {resource: db, node: n1, role: STARTED}
-  expect: [{Stickiness: {resource: db, node: n1, score: %d}}]
-""";
+        - name: it counts twice
+          given:
+            - ConfiguredResource: {id: db, kind: PRIMITIVE, managed: true, stickiness: 7}
+            - Running: {resource: db, node: n1, role: STARTED}
+          expect: [{Stickiness: {resource: db, node: n1, score: %d}}]
+        """;
     Files.writeString(directory.resolve("tests.yaml"), test.formatted(14));
     StringWriter out = new StringWriter();
     assertEquals(0, policy(out, "policy", "test", directory.toString()), out::toString);

@@ -22,25 +22,25 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulateCommandTest {
   private static final String CLUSTER =
       """
-<cib have-quorum="1" validate-with="pacemaker-3.9" execution-date="1735689600">
-  <configuration>
-    <crm_config>
-      <cluster_property_set id="o">
-        <nvpair id="o1" name="stonith-enabled" value="false"/>
-      </cluster_property_set>
-    </crm_config>
-    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-    <resources>
-      <primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>
-    </resources>
-    <constraints/>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
-    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
-  </status>
-</cib>
-""";
+        <cib have-quorum="1" validate-with="pacemaker-3.9" execution-date="1735689600">
+          <configuration>
+            <crm_config>
+              <cluster_property_set id="o">
+                <nvpair id="o1" name="stonith-enabled" value="false"/>
+              </cluster_property_set>
+            </crm_config>
+            <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+            <resources>
+              <primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>
+            </resources>
+            <constraints/>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+          </status>
+        </cib>
+        """;
 
   @TempDir Path directory;
   private String cib;
@@ -117,22 +117,22 @@ class SimulateCommandTest {
         output.endsWith(
             """
 
-Transition Summary:
-  * Start      db      (    n1 )
+        Transition Summary:
+          * Start      db      (    n1 )
 
-Executing Cluster Transition:
-  * Resource action: db              monitor on n2
-  * Resource action: db              monitor on n1
-  * Resource action: db              start on n1
-Using the original execution date of: 2025-01-01 00:00:00Z
+        Executing Cluster Transition:
+          * Resource action: db              monitor on n2
+          * Resource action: db              monitor on n1
+          * Resource action: db              start on n1
+        Using the original execution date of: 2025-01-01 00:00:00Z
 
-Revised Cluster Status:
-  * Node List:
-    * Online: [ n1 n2 ]
+        Revised Cluster Status:
+          * Node List:
+            * Online: [ n1 n2 ]
 
-  * Full List of Resources:
-    * db\t(ocf:heartbeat:Dummy):\t Started n1
-"""),
+          * Full List of Resources:
+            * db\t(ocf:heartbeat:Dummy):\t Started n1
+        """),
         output);
   }
 

@@ -93,79 +93,79 @@ public final class FakeCluster implements LiveConnection {
 
   public static final String DOCUMENT =
       """
-<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="5" num_updates="3" have-quorum="1" dc-uuid="1" cib-last-written="2026-11-21T12:00:00Z" update-client="test">
-  <configuration>
-    <crm_config>
-      <cluster_property_set id="cib-bootstrap-options">
-        <nvpair id="o1" name="stonith-enabled" value="false"/>
-        <nvpair id="o2" name="cluster-name" value="demo"/>
-      </cluster_property_set>
-    </crm_config>
-    <nodes>
-      <node id="1" uname="n1"/>
-      <node id="2" uname="n2">
-        <instance_attributes id="nodes-2">
-          <nvpair id="nodes-2-rack" name="rack" value="b"/>
-        </instance_attributes>
-      </node>
-      <node id="3" uname="n3"/>
-    </nodes>
-    <resources>
-      <group id="web">
-        <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
-          <instance_attributes id="vip-instance_attributes">
-            <nvpair id="vip-ip" name="ip" value="10.0.0.1"/>
-          </instance_attributes>
-          <operations>
-            <op id="vip-monitor-10s" name="monitor" interval="10s"/>
-          </operations>
-        </primitive>
-        <primitive id="apache" class="ocf" provider="heartbeat" type="apache"/>
-      </group>
-      <clone id="ms">
-        <meta_attributes id="ms-meta">
-          <nvpair id="ms-promotable" name="promotable" value="true"/>
-        </meta_attributes>
-        <primitive id="st" class="ocf" provider="pacemaker" type="Stateful"/>
-      </clone>
-      <primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>
-    </resources>
-    <constraints>
-      <rsc_ticket id="db-needs-T" rsc="db" ticket="T"/>
-    </constraints>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
-      <lrm id="1"><lrm_resources>
-        <lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
-          <lrm_rsc_op id="vip_last_0" operation_key="vip_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="7" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
-        </lrm_resource>
-        <lrm_resource id="apache" class="ocf" provider="heartbeat" type="apache">
-          <lrm_rsc_op id="apache_last_0" operation_key="apache_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="8" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
-        </lrm_resource>
-        <lrm_resource id="st" class="ocf" provider="pacemaker" type="Stateful">
-          <lrm_rsc_op id="st_last_0" operation_key="st_promote_0" operation="promote" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="9" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
-        </lrm_resource>
-      </lrm_resources></lrm>
-      <transient_attributes id="1">
-        <instance_attributes id="status-1">
-          <nvpair id="status-1-pingd" name="pingd" value="100"/>
-        </instance_attributes>
-      </transient_attributes>
-    </node_state>
-    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
-      <lrm id="2"><lrm_resources>
-        <lrm_resource id="st" class="ocf" provider="pacemaker" type="Stateful">
-          <lrm_rsc_op id="st_last_0" operation_key="st_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="9" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
-        </lrm_resource>
-        <lrm_resource id="db" class="ocf" provider="heartbeat" type="Dummy">
-          <lrm_rsc_op id="db_last_failure_0" operation_key="db_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:1;2:3:0:1" call-id="7" rc-code="1" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0" exit-reason="no space left"/>
-        </lrm_resource>
-      </lrm_resources></lrm>
-    </node_state>
-  </status>
-</cib>
-""";
+        <cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="5" num_updates="3" have-quorum="1" dc-uuid="1" cib-last-written="2026-11-21T12:00:00Z" update-client="test">
+          <configuration>
+            <crm_config>
+              <cluster_property_set id="cib-bootstrap-options">
+                <nvpair id="o1" name="stonith-enabled" value="false"/>
+                <nvpair id="o2" name="cluster-name" value="demo"/>
+              </cluster_property_set>
+            </crm_config>
+            <nodes>
+              <node id="1" uname="n1"/>
+              <node id="2" uname="n2">
+                <instance_attributes id="nodes-2">
+                  <nvpair id="nodes-2-rack" name="rack" value="b"/>
+                </instance_attributes>
+              </node>
+              <node id="3" uname="n3"/>
+            </nodes>
+            <resources>
+              <group id="web">
+                <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+                  <instance_attributes id="vip-instance_attributes">
+                    <nvpair id="vip-ip" name="ip" value="10.0.0.1"/>
+                  </instance_attributes>
+                  <operations>
+                    <op id="vip-monitor-10s" name="monitor" interval="10s"/>
+                  </operations>
+                </primitive>
+                <primitive id="apache" class="ocf" provider="heartbeat" type="apache"/>
+              </group>
+              <clone id="ms">
+                <meta_attributes id="ms-meta">
+                  <nvpair id="ms-promotable" name="promotable" value="true"/>
+                </meta_attributes>
+                <primitive id="st" class="ocf" provider="pacemaker" type="Stateful"/>
+              </clone>
+              <primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>
+            </resources>
+            <constraints>
+              <rsc_ticket id="db-needs-T" rsc="db" ticket="T"/>
+            </constraints>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+              <lrm id="1"><lrm_resources>
+                <lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+                  <lrm_rsc_op id="vip_last_0" operation_key="vip_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="7" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
+                </lrm_resource>
+                <lrm_resource id="apache" class="ocf" provider="heartbeat" type="apache">
+                  <lrm_rsc_op id="apache_last_0" operation_key="apache_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="8" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
+                </lrm_resource>
+                <lrm_resource id="st" class="ocf" provider="pacemaker" type="Stateful">
+                  <lrm_rsc_op id="st_last_0" operation_key="st_promote_0" operation="promote" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="9" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
+                </lrm_resource>
+              </lrm_resources></lrm>
+              <transient_attributes id="1">
+                <instance_attributes id="status-1">
+                  <nvpair id="status-1-pingd" name="pingd" value="100"/>
+                </instance_attributes>
+              </transient_attributes>
+            </node_state>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
+              <lrm id="2"><lrm_resources>
+                <lrm_resource id="st" class="ocf" provider="pacemaker" type="Stateful">
+                  <lrm_rsc_op id="st_last_0" operation_key="st_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="9" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0"/>
+                </lrm_resource>
+                <lrm_resource id="db" class="ocf" provider="heartbeat" type="Dummy">
+                  <lrm_rsc_op id="db_last_failure_0" operation_key="db_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:1;2:3:0:1" call-id="7" rc-code="1" op-status="0" interval="0" last-rc-change="1795000000" exec-time="20" queue-time="0" exit-reason="no space left"/>
+                </lrm_resource>
+              </lrm_resources></lrm>
+            </node_state>
+          </status>
+        </cib>
+        """;
 
   /**
    * The timeline and incidents that the member reports. By default, they describe a power failure

@@ -73,9 +73,9 @@ class DifferentialFindingsTest {
 
   private static String state(int node, String... histories) {
     return """
-<node_state id="%1$d" uname="node%1$d" in_ccm="true" crmd="online" join="member"
-    expected="member"><lrm id="%1$d"><lrm_resources>%2$s</lrm_resources></lrm></node_state>
-"""
+        <node_state id="%1$d" uname="node%1$d" in_ccm="true" crmd="online" join="member"
+            expected="member"><lrm id="%1$d"><lrm_resources>%2$s</lrm_resources></lrm></node_state>
+        """
         .formatted(node, String.join("", histories));
   }
 

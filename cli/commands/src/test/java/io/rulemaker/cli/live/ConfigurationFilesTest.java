@@ -20,21 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigurationFilesTest extends LiveConnectionTest {
   private static final String VALID_CIB =
       """
-<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
-  <configuration>
-    <crm_config/>
-    <nodes><node id="1" uname="n1"/></nodes>
-    <resources>
-      <primitive id="f" class="stonith" type="fence_dummy"/>
-      <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
-        <operations><op id="a-m" name="monitor" interval="10s"/></operations>
-      </primitive>
-    </resources>
-    <constraints/>
-  </configuration>
-  <status/>
-</cib>
-""";
+        <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
+          <configuration>
+            <crm_config/>
+            <nodes><node id="1" uname="n1"/></nodes>
+            <resources>
+              <primitive id="f" class="stonith" type="fence_dummy"/>
+              <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
+                <operations><op id="a-m" name="monitor" interval="10s"/></operations>
+              </primitive>
+            </resources>
+            <constraints/>
+          </configuration>
+          <status/>
+        </cib>
+        """;
 
   /** Replacing the configuration with one of its parts would delete all the others. */
   @Test

@@ -38,38 +38,38 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
         new Reply.Fencing("n3", "reboot", "n1", 1_795_000_000_000L, "done", "by ipmi", 0));
     assertEquals(
         """
-WARNING: Fencing is disabled. A network failure can run a resource on two nodes and corrupt its data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.
+        WARNING: Fencing is disabled. A network failure can run a resource on two nodes and corrupt its data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.
 
-Cluster Summary:
-  * Cluster name: demo
-  * Current DC: n1 (term 65) - partition with quorum
-  * Members connected to n1: n1 n2 n3
-  * Problems: failed: db_start_0 on n2 (no space left), offline node: n3
-  * Transition: no pending actions
-  * Last change: 2026-11-21 12:00:00Z, configuration version 0.5.3 (test)
-  * 3 nodes configured
-  * 6 resource instances configured
+        Cluster Summary:
+          * Cluster name: demo
+          * Current DC: n1 (term 65) - partition with quorum
+          * Members connected to n1: n1 n2 n3
+          * Problems: failed: db_start_0 on n2 (no space left), offline node: n3
+          * Transition: no pending actions
+          * Last change: 2026-11-21 12:00:00Z, configuration version 0.5.3 (test)
+          * 3 nodes configured
+          * 6 resource instances configured
 
-Node List:
-  * Node n3: pending
-  * Online: [ n1 n2 ]
+        Node List:
+          * Node n3: pending
+          * Online: [ n1 n2 ]
 
-Full List of Resources:
-  * Resource Group: web:
-    * vip\t(ocf:heartbeat:IPaddr2):\t Started n1
-    * apache\t(ocf:heartbeat:apache):\t Started n1
-  * Clone Set: ms [st] (promotable):
-    * Promoted: [ n1 ]
-    * Unpromoted: [ n2 ]
-    * Stopped: [ n3 ]
-  * db\t(ocf:heartbeat:Dummy):\t FAILED n2
+        Full List of Resources:
+          * Resource Group: web:
+            * vip\t(ocf:heartbeat:IPaddr2):\t Started n1
+            * apache\t(ocf:heartbeat:apache):\t Started n1
+          * Clone Set: ms [st] (promotable):
+            * Promoted: [ n1 ]
+            * Unpromoted: [ n2 ]
+            * Stopped: [ n3 ]
+          * db\t(ocf:heartbeat:Dummy):\t FAILED n2
 
-Failed Resource Actions:
-  * db_start_0 on n2 'Error occurred' (1): call=7, status='Done', exitreason='no space left', last-rc-change='2026-11-18 11:06:40Z', queued=0ms, exec=20ms
+        Failed Resource Actions:
+          * db_start_0 on n2 'Error occurred' (1): call=7, status='Done', exitreason='no space left', last-rc-change='2026-11-18 11:06:40Z', queued=0ms, exec=20ms
 
-Fencing History:
-  * reboot of n3 successful: origin=n1, completed='2026-11-18 11:06:40Z' (by ipmi)
-""",
+        Fencing History:
+          * reboot of n3 successful: origin=n1, completed='2026-11-18 11:06:40Z' (by ipmi)
+        """,
         ok("status").replaceFirst("  \\* Last updated: [-\\d]+ [:\\d]+Z\n", ""));
     assertTrue(ok("status", "-A", "--notes").contains("pingd"));
     assertTrue(output.contains("a note"));

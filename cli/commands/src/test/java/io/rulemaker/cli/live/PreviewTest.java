@@ -81,9 +81,9 @@ class PreviewTest extends LiveConnectionTest {
   void dryRunPredictsStartOfFailedResourceAfterParameterChange() {
     newOnN1(
         """
-<lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
-  <lrm_rsc_op id="new_last_failure_0" operation_key="new_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:6;2:3:0:1" call-id="9" rc-code="6" op-status="0" interval="0" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
-</lrm_resource>""");
+        <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
+          <lrm_rsc_op id="new_last_failure_0" operation_key="new_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:6;2:3:0:1" call-id="9" rc-code="6" op-status="0" interval="0" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
+        </lrm_resource>""");
     assertTrue(startsOnN1(ok("resource", "param", "new", "state=/run/new", "--dry-run")), output);
   }
 
@@ -95,10 +95,10 @@ class PreviewTest extends LiveConnectionTest {
   void dryRunPredictsRestartOfRunningResourceWithOldFailure() {
     newOnN1(
         """
-<lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
-  <lrm_rsc_op id="new_last_failure_0" operation_key="new_monitor_10000" operation="monitor" transition-key="2:3:0:1" transition-magic="0:7;2:3:0:1" call-id="9" rc-code="7" op-status="0" interval="10000" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
-  <lrm_rsc_op id="new_last_0" operation_key="new_start_0" operation="start" transition-key="2:4:0:1" transition-magic="0:0;2:4:0:1" call-id="11" rc-code="0" op-status="0" interval="0" last-rc-change="1795000010" op-digest="0123456789abcdef0123456789abcdef"/>
-</lrm_resource>""");
+        <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
+          <lrm_rsc_op id="new_last_failure_0" operation_key="new_monitor_10000" operation="monitor" transition-key="2:3:0:1" transition-magic="0:7;2:3:0:1" call-id="9" rc-code="7" op-status="0" interval="10000" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
+          <lrm_rsc_op id="new_last_0" operation_key="new_start_0" operation="start" transition-key="2:4:0:1" transition-magic="0:0;2:4:0:1" call-id="11" rc-code="0" op-status="0" interval="0" last-rc-change="1795000010" op-digest="0123456789abcdef0123456789abcdef"/>
+        </lrm_resource>""");
     String preview = ok("resource", "param", "new", "state=/run/new", "--dry-run");
     assertFalse(startsOnN1(preview), preview);
     assertTrue(preview.contains("Restart"), preview);

@@ -31,24 +31,24 @@ class RecipesTest extends LiveConnectionTest {
    */
   private static final String EMPTY =
       """
-<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
-  <configuration>
-    <crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-    <resources/><constraints/>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
-      <transient_attributes id="1"><instance_attributes id="s1">
-        <nvpair id="s1-1" name="master-database-server" value="10"/>
-        <nvpair id="s1-2" name="master-redis-server" value="10"/>
-        <nvpair id="s1-3" name="pingd" value="100"/>
-      </instance_attributes></transient_attributes>
-    </node_state>
-    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
-  </status>
-</cib>
-""";
+        <cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
+          <configuration>
+            <crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+            <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+            <resources/><constraints/>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+              <transient_attributes id="1"><instance_attributes id="s1">
+                <nvpair id="s1-1" name="master-database-server" value="10"/>
+                <nvpair id="s1-2" name="master-redis-server" value="10"/>
+                <nvpair id="s1-3" name="pingd" value="100"/>
+              </instance_attributes></transient_attributes>
+            </node_state>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+          </status>
+        </cib>
+        """;
 
   @TempDir Path directory;
 

@@ -39,9 +39,9 @@ class StatusHintsTest extends LiveConnectionTest {
             .formatted(hosts);
     String ran =
         """
-<lrm_resource id="power" class="stonith" type="fence_x">
-  <lrm_rsc_op id="power_last_0" operation_key="power_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="3" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000"/>
-</lrm_resource>""";
+        <lrm_resource id="power" class="stonith" type="fence_x">
+          <lrm_rsc_op id="power_last_0" operation_key="power_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="3" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000"/>
+        </lrm_resource>""";
     cluster.members = List.of("n2", "n3");
     cluster.cib =
         FakeCluster.read(

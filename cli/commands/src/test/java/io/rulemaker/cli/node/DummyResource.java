@@ -46,10 +46,10 @@ record DummyResource(Path directory, Collection<String> nodes) {
             .map(
                 node ->
                     """
-<instance_attributes id="at-%1$s"><rule id="at-%1$s-rule" score="1">
-<expression id="at-%1$s-here" attribute="#uname" operation="eq" value="%1$s"/>
-</rule><nvpair id="at-%1$s-state" name="state" value="%2$s"/></instance_attributes>
-"""
+        <instance_attributes id="at-%1$s"><rule id="at-%1$s-rule" score="1">
+        <expression id="at-%1$s-here" attribute="#uname" operation="eq" value="%1$s"/>
+        </rule><nvpair id="at-%1$s-state" name="state" value="%2$s"/></instance_attributes>
+        """
                         .formatted(node, stateFile(node)))
             .collect(Collectors.joining());
     String added =

@@ -61,9 +61,9 @@ class OscillationDetectorTest {
       nodes.append("<node id=\"%1$d\" uname=\"n%1$d\"/>".formatted(i));
       states.append(
           """
-<node_state id="%1$d" uname="n%1$d" in_ccm="true" crmd="online" join="member"
-    expected="member"><lrm id="%1$d"><lrm_resources>%2$s</lrm_resources></lrm></node_state>
-"""
+        <node_state id="%1$d" uname="n%1$d" in_ccm="true" crmd="online" join="member"
+            expected="member"><lrm id="%1$d"><lrm_resources>%2$s</lrm_resources></lrm></node_state>
+        """
               .formatted(i, i == 1 ? history(0) : history(7)));
     }
     Element cib =
@@ -91,12 +91,12 @@ class OscillationDetectorTest {
   private static String history(int code) {
     String task = code == 0 ? "start" : "monitor";
     return """
-<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
-  <lrm_rsc_op id="web_last_0" operation="%1$s" operation_key="web_%1$s_0" interval="0"
-      call-id="1" rc-code="%2$d" op-status="0" transition-key="1:1:%2$d:x"
-      transition-magic="0:%2$d;1:1:%2$d:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-</lrm_resource>
-"""
+        <lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
+          <lrm_rsc_op id="web_last_0" operation="%1$s" operation_key="web_%1$s_0" interval="0"
+              call-id="1" rc-code="%2$d" op-status="0" transition-key="1:1:%2$d:x"
+              transition-magic="0:%2$d;1:1:%2$d:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+        </lrm_resource>
+        """
         .formatted(task, code);
   }
 

@@ -38,49 +38,49 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UserPolicyTest {
   private static final String CIB =
       """
-<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
-  <configuration>
-    <crm_config>
-      <cluster_property_set id="options">
-        <nvpair id="o1" name="stonith-enabled" value="FENCING"/>
-        <nvpair id="o2" name="placement-strategy" value="PLACEMENT"/>
-      </cluster_property_set>
-    </crm_config>
-    <nodes>
-      <node id="1" uname="n1"/>
-      <node id="2" uname="n2">
-        <utilization id="u2"><nvpair id="u2m" name="memory" value="8"/></utilization>
-      </node>
-    </nodes>
-    <resources>
-      <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
-        <operations><op id="am" name="monitor" interval="10s"/></operations>
-      </primitive>
-      <primitive id="b" class="ocf" provider="heartbeat" type="Dummy"/>
-      <primitive id="f" class="stonith" type="fence_dummy"/>
-    </resources>
-    <constraints/>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
-      <lrm id="1"><lrm_resources>HISTORY</lrm_resources></lrm>
-    </node_state>
-    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
-  </status>
-</cib>
-""";
+        <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
+          <configuration>
+            <crm_config>
+              <cluster_property_set id="options">
+                <nvpair id="o1" name="stonith-enabled" value="FENCING"/>
+                <nvpair id="o2" name="placement-strategy" value="PLACEMENT"/>
+              </cluster_property_set>
+            </crm_config>
+            <nodes>
+              <node id="1" uname="n1"/>
+              <node id="2" uname="n2">
+                <utilization id="u2"><nvpair id="u2m" name="memory" value="8"/></utilization>
+              </node>
+            </nodes>
+            <resources>
+              <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
+                <operations><op id="am" name="monitor" interval="10s"/></operations>
+              </primitive>
+              <primitive id="b" class="ocf" provider="heartbeat" type="Dummy"/>
+              <primitive id="f" class="stonith" type="fence_dummy"/>
+            </resources>
+            <constraints/>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+              <lrm id="1"><lrm_resources>HISTORY</lrm_resources></lrm>
+            </node_state>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+          </status>
+        </cib>
+        """;
 
   private static final String FAILED_MONITOR =
       """
-<lrm_resource id="a" class="ocf" provider="heartbeat" type="Dummy">
-  <lrm_rsc_op id="a_last_0" operation_key="a_start_0" operation="start" call-id="1" rc-code="0"
-    op-status="0" interval="0" transition-key="1:1:0:x" transition-magic="0:0;1:1:0:x"
-    on_node="n1" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-  <lrm_rsc_op id="a_last_failure_0" operation_key="a_monitor_10000" operation="monitor"
-    call-id="2" rc-code="1" op-status="0" interval="10000" transition-key="2:1:0:x"
-    transition-magic="0:1;2:1:0:x" on_node="n1" last-rc-change="1600000000"/>
-</lrm_resource>
-""";
+        <lrm_resource id="a" class="ocf" provider="heartbeat" type="Dummy">
+          <lrm_rsc_op id="a_last_0" operation_key="a_start_0" operation="start" call-id="1" rc-code="0"
+            op-status="0" interval="0" transition-key="1:1:0:x" transition-magic="0:0;1:1:0:x"
+            on_node="n1" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+          <lrm_rsc_op id="a_last_failure_0" operation_key="a_monitor_10000" operation="monitor"
+            call-id="2" rc-code="1" op-status="0" interval="10000" transition-key="2:1:0:x"
+            transition-magic="0:1;2:1:0:x" on_node="n1" last-rc-change="1600000000"/>
+        </lrm_resource>
+        """;
 
   private static Decision decide(String cib, String rules, PlacementReasons recording)
       throws Exception {

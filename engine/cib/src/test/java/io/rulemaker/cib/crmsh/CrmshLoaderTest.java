@@ -26,24 +26,24 @@ class CrmshLoaderTest extends CrmshTest {
         """);
     assertEquals(
         """
-<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
-  <instance_attributes id="vip-instance_attributes">
-    <nvpair id="vip-instance_attributes-ip" name="ip" value="10.0.0.1"/>
-    <nvpair id="vip-instance_attributes-nic" name="nic" value="eth 0"/>
-  </instance_attributes>
-  <meta_attributes id="vip-meta_attributes">
-    <nvpair id="vip-meta_attributes-priority" name="priority" value="5"/>
-  </meta_attributes>
-  <operations>
-    <op name="monitor" interval="10s" timeout="20s" id="vip-monitor-10s">
-      <instance_attributes id="vip-monitor-10s-instance_attributes">
-        <nvpair id="vip-monitor-10s-instance_attributes-OCF_CHECK_LEVEL" name="OCF_CHECK_LEVEL" value="10"/>
-      </instance_attributes>
-    </op>
-    <op name="start" timeout="60s" interval="0" id="vip-start-0"/>
-  </operations>
-</primitive>
-""",
+        <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+          <instance_attributes id="vip-instance_attributes">
+            <nvpair id="vip-instance_attributes-ip" name="ip" value="10.0.0.1"/>
+            <nvpair id="vip-instance_attributes-nic" name="nic" value="eth 0"/>
+          </instance_attributes>
+          <meta_attributes id="vip-meta_attributes">
+            <nvpair id="vip-meta_attributes-priority" name="priority" value="5"/>
+          </meta_attributes>
+          <operations>
+            <op name="monitor" interval="10s" timeout="20s" id="vip-monitor-10s">
+              <instance_attributes id="vip-monitor-10s-instance_attributes">
+                <nvpair id="vip-monitor-10s-instance_attributes-OCF_CHECK_LEVEL" name="OCF_CHECK_LEVEL" value="10"/>
+              </instance_attributes>
+            </op>
+            <op name="start" timeout="60s" interval="0" id="vip-start-0"/>
+          </operations>
+        </primitive>
+        """,
         xml("resources"));
   }
 
@@ -112,31 +112,31 @@ class CrmshLoaderTest extends CrmshTest {
               """);
     assertEquals(
         """
-<rsc_location id="l1" rsc="a" score="100" node="n1"/>
-<rsc_location id="l2" rsc="a" resource-discovery="exclusive" role="Promoted" score="-INFINITY" node="n2"/>
-<rsc_location id="l3" rsc-pattern="web.*" score="INFINITY" node="n1"/>
-<rsc_location id="l4" score="INFINITY" node="n1">
-  <resource_set id="l4-0">
-    <resource_ref id="a"/>
-    <resource_ref id="b"/>
-  </resource_set>
-</rsc_location>
-<rsc_location id="l5" rsc="a">
-  <rule id="l5-rule" role="Promoted" score="-INFINITY">
-    <expression attribute="#uname" operation="eq" value="n1" id="l5-rule-expression"/>
-    <expression operation="defined" attribute="x" id="l5-rule-expression-0"/>
-  </rule>
-</rsc_location>
-<rsc_location id="l6" rsc="a">
-  <rule id="l6-rule" score-attribute="pingd">
-    <expression operation="defined" attribute="pingd" id="l6-rule-expression"/>
-  </rule>
-  <rule id="l6-rule-0" score="50" boolean-op="or">
-    <expression attribute="#uname" operation="ne" value="n1" type="string" id="l6-rule-0-expression"/>
-    <expression attribute="rack" operation="eq" value="b 2" id="l6-rule-0-expression-0"/>
-  </rule>
-</rsc_location>
-""",
+        <rsc_location id="l1" rsc="a" score="100" node="n1"/>
+        <rsc_location id="l2" rsc="a" resource-discovery="exclusive" role="Promoted" score="-INFINITY" node="n2"/>
+        <rsc_location id="l3" rsc-pattern="web.*" score="INFINITY" node="n1"/>
+        <rsc_location id="l4" score="INFINITY" node="n1">
+          <resource_set id="l4-0">
+            <resource_ref id="a"/>
+            <resource_ref id="b"/>
+          </resource_set>
+        </rsc_location>
+        <rsc_location id="l5" rsc="a">
+          <rule id="l5-rule" role="Promoted" score="-INFINITY">
+            <expression attribute="#uname" operation="eq" value="n1" id="l5-rule-expression"/>
+            <expression operation="defined" attribute="x" id="l5-rule-expression-0"/>
+          </rule>
+        </rsc_location>
+        <rsc_location id="l6" rsc="a">
+          <rule id="l6-rule" score-attribute="pingd">
+            <expression operation="defined" attribute="pingd" id="l6-rule-expression"/>
+          </rule>
+          <rule id="l6-rule-0" score="50" boolean-op="or">
+            <expression attribute="#uname" operation="ne" value="n1" type="string" id="l6-rule-0-expression"/>
+            <expression attribute="rack" operation="eq" value="b 2" id="l6-rule-0-expression-0"/>
+          </rule>
+        </rsc_location>
+        """,
         xml("constraints"));
   }
 
@@ -170,33 +170,33 @@ class CrmshLoaderTest extends CrmshTest {
               """);
     assertEquals(
         """
-<rsc_colocation id="c1" score="INFINITY" node-attribute="rack" rsc="a" rsc-role="Promoted" with-rsc="b"/>
-<rsc_colocation id="c2" score="100">
-  <resource_set id="c2-0">
-    <resource_ref id="a"/>
-    <resource_ref id="b"/>
-    <resource_ref id="c"/>
-  </resource_set>
-</rsc_colocation>
-<rsc_colocation id="c3" score="-INFINITY">
-  <resource_set id="c3-0">
-    <resource_ref id="a"/>
-  </resource_set>
-  <resource_set id="c3-1" sequential="false">
-    <resource_ref id="b"/>
-    <resource_ref id="c"/>
-  </resource_set>
-</rsc_colocation>
-<rsc_colocation id="c4" score="INFINITY">
-  <resource_set id="c4-0">
-    <resource_ref id="a"/>
-  </resource_set>
-  <resource_set id="c4-1" role="Started">
-    <resource_ref id="b"/>
-    <resource_ref id="c"/>
-  </resource_set>
-</rsc_colocation>
-""",
+        <rsc_colocation id="c1" score="INFINITY" node-attribute="rack" rsc="a" rsc-role="Promoted" with-rsc="b"/>
+        <rsc_colocation id="c2" score="100">
+          <resource_set id="c2-0">
+            <resource_ref id="a"/>
+            <resource_ref id="b"/>
+            <resource_ref id="c"/>
+          </resource_set>
+        </rsc_colocation>
+        <rsc_colocation id="c3" score="-INFINITY">
+          <resource_set id="c3-0">
+            <resource_ref id="a"/>
+          </resource_set>
+          <resource_set id="c3-1" sequential="false">
+            <resource_ref id="b"/>
+            <resource_ref id="c"/>
+          </resource_set>
+        </rsc_colocation>
+        <rsc_colocation id="c4" score="INFINITY">
+          <resource_set id="c4-0">
+            <resource_ref id="a"/>
+          </resource_set>
+          <resource_set id="c4-1" role="Started">
+            <resource_ref id="b"/>
+            <resource_ref id="c"/>
+          </resource_set>
+        </rsc_colocation>
+        """,
         xml("constraints"));
   }
 
@@ -214,27 +214,27 @@ class CrmshLoaderTest extends CrmshTest {
               """);
     assertEquals(
         """
-<rsc_order id="o1" first="a" then="b"/>
-<rsc_order id="o2" kind="Optional" symmetrical="false" first="a" first-action="promote" then="b" then-action="start"/>
-<rsc_order id="o3" kind="Mandatory" first="a" then="b"/>
-<rsc_order id="o4" kind="Optional" first="a" then="b"/>
-<rsc_order id="o5" kind="Serialize">
-  <resource_set id="o5-0">
-    <resource_ref id="a"/>
-    <resource_ref id="b"/>
-    <resource_ref id="c"/>
-  </resource_set>
-</rsc_order>
-<rsc_order id="o6">
-  <resource_set id="o6-0">
-    <resource_ref id="a"/>
-  </resource_set>
-  <resource_set id="o6-1" sequential="false" require-all="false">
-    <resource_ref id="b"/>
-    <resource_ref id="c"/>
-  </resource_set>
-</rsc_order>
-""",
+        <rsc_order id="o1" first="a" then="b"/>
+        <rsc_order id="o2" kind="Optional" symmetrical="false" first="a" first-action="promote" then="b" then-action="start"/>
+        <rsc_order id="o3" kind="Mandatory" first="a" then="b"/>
+        <rsc_order id="o4" kind="Optional" first="a" then="b"/>
+        <rsc_order id="o5" kind="Serialize">
+          <resource_set id="o5-0">
+            <resource_ref id="a"/>
+            <resource_ref id="b"/>
+            <resource_ref id="c"/>
+          </resource_set>
+        </rsc_order>
+        <rsc_order id="o6">
+          <resource_set id="o6-0">
+            <resource_ref id="a"/>
+          </resource_set>
+          <resource_set id="o6-1" sequential="false" require-all="false">
+            <resource_ref id="b"/>
+            <resource_ref id="c"/>
+          </resource_set>
+        </rsc_order>
+        """,
         xml("constraints"));
   }
 
@@ -243,14 +243,14 @@ class CrmshLoaderTest extends CrmshTest {
     load(
         MEMBERS
             + """
-rsc_ticket rt T: a:Promoted loss-policy=fence
-tag web: a b
-node 1: n1 attributes rack=b utilization cpu=4
-node n2
-fencing_topology n1: s1,s2 s3 attr:rack=b s1 pattern:x.* s2
-alert al /usr/bin/notify select nodes attributes { ping } attributes x=1 to { root@here meta timeout=5s }
-monitor a:Promoted 7s:30s
-""");
+        rsc_ticket rt T: a:Promoted loss-policy=fence
+        tag web: a b
+        node 1: n1 attributes rack=b utilization cpu=4
+        node n2
+        fencing_topology n1: s1,s2 s3 attr:rack=b s1 pattern:x.* s2
+        alert al /usr/bin/notify select nodes attributes { ping } attributes x=1 to { root@here meta timeout=5s }
+        monitor a:Promoted 7s:30s
+        """);
     assertTrue(
         xml("constraints")
             .contains(
@@ -260,11 +260,11 @@ monitor a:Promoted 7s:30s
     assertTrue(xml("nodes").contains("<node id=\"n2\" uname=\"n2\"/>"));
     assertEquals(
         """
-<fencing-level id="fencing" target="n1" index="1" devices="s1,s2"/>
-<fencing-level id="fencing-0" target="n1" index="2" devices="s3"/>
-<fencing-level id="fencing-1" target-attribute="rack" target-value="b" index="1" devices="s1"/>
-<fencing-level id="fencing-2" target-pattern="x.*" index="1" devices="s2"/>
-""",
+        <fencing-level id="fencing" target="n1" index="1" devices="s1,s2"/>
+        <fencing-level id="fencing-0" target="n1" index="2" devices="s3"/>
+        <fencing-level id="fencing-1" target-attribute="rack" target-value="b" index="1" devices="s1"/>
+        <fencing-level id="fencing-2" target-pattern="x.*" index="1" devices="s2"/>
+        """,
         xml("fencing-topology"));
     assertTrue(
         xml("alerts")
@@ -353,8 +353,8 @@ monitor a:Promoted 7s:30s
     configuration.add(
         read(
             """
-<resources><primitive id="a" class="lsb" type="a"><meta_attributes id="old"><nvpair id="x" name="priority" value="1"/></meta_attributes></primitive></resources>
-""",
+        <resources><primitive id="a" class="lsb" type="a"><meta_attributes id="old"><nvpair id="x" name="priority" value="1"/></meta_attributes></primitive></resources>
+        """,
             "resources"));
     update("primitive a lsb:a meta priority=1");
     assertTrue(xml("resources").contains("id=\"old\""));
@@ -526,30 +526,30 @@ monitor a:Promoted 7s:30s
         """);
     assertEquals(
         """
-<acl_role id="app">
-  <acl_permission id="app-0" kind="write" xpath="//primitive[@id='a']/meta_attributes/nvpair[@name='target-role']"/>
-  <acl_permission id="app-1" kind="read" reference="a"/>
-  <acl_permission id="app-2" kind="deny" object-type="nvpair" attribute="value"/>
-</acl_role>
-<acl_role id="all">
-  <acl_permission id="all-0" kind="read" xpath="//nodes"/>
-  <acl_permission id="all-1" kind="read" xpath="/cib/status"/>
-</acl_role>
-<acl_target id="joe">
-  <role id="app"/>
-  <role id="all"/>
-</acl_target>
-<acl_group id="staff">
-  <role id="all"/>
-</acl_group>
-<acl_role id="auto-ann">
-  <acl_permission id="auto-ann-0" kind="write" xpath="//crm_config/cluster_property_set/nvpair[@name='maintenance-mode']"/>
-</acl_role>
-<acl_target id="ann">
-  <role id="all"/>
-  <role id="auto-ann"/>
-</acl_target>
-""",
+        <acl_role id="app">
+          <acl_permission id="app-0" kind="write" xpath="//primitive[@id='a']/meta_attributes/nvpair[@name='target-role']"/>
+          <acl_permission id="app-1" kind="read" reference="a"/>
+          <acl_permission id="app-2" kind="deny" object-type="nvpair" attribute="value"/>
+        </acl_role>
+        <acl_role id="all">
+          <acl_permission id="all-0" kind="read" xpath="//nodes"/>
+          <acl_permission id="all-1" kind="read" xpath="/cib/status"/>
+        </acl_role>
+        <acl_target id="joe">
+          <role id="app"/>
+          <role id="all"/>
+        </acl_target>
+        <acl_group id="staff">
+          <role id="all"/>
+        </acl_group>
+        <acl_role id="auto-ann">
+          <acl_permission id="auto-ann-0" kind="write" xpath="//crm_config/cluster_property_set/nvpair[@name='maintenance-mode']"/>
+        </acl_role>
+        <acl_target id="ann">
+          <role id="all"/>
+          <role id="auto-ann"/>
+        </acl_target>
+        """,
         xml("acls").replace("&apos;", "'"));
     assertRejected("line 1: invalid permission target 'nothing'", "role r read nothing");
   }

@@ -113,9 +113,9 @@ class CrmshRoundTripTest extends CrmshTest {
   void fallsBackToXmlForElementsThatCrmshCannotExpress() throws EditException {
     configuration.add(
         read(
-"""
-<constraints><rsc_location id="l" rsc="a"><rule id="r" score="1"><rule id="r2"><expression id="e" attribute="x" operation="defined"/></rule></rule></rsc_location></constraints>
-""",
+            """
+        <constraints><rsc_location id="l" rsc="a"><rule id="r" score="1"><rule id="r2"><expression id="e" attribute="x" operation="defined"/></rule></rule></rsc_location></constraints>
+        """,
             "constraints"));
     configuration.add(
         read("<acls><acl_role id=\"r9\"><acl_permission id=\"p\"/></acl_role></acls>", "acls"));

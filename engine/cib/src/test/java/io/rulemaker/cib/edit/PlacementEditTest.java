@@ -27,13 +27,13 @@ class PlacementEditTest {
     edit.move("web", new MoveTarget("n2", "Started", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
-<rsc_location id="cli-prefer-web" rsc="web" role="Started">
-  <rule id="cli-prefer-rule-web" score="INFINITY" boolean-op="and">
-    <expression id="cli-prefer-expr-web" attribute="#uname" operation="eq" value="n2" type="string"/>
-    <date_expression id="cli-prefer-lifetime-end-web" operation="lt" end="2026-11-21 13:49:42Z"/>
-  </rule>
-</rsc_location>
-""",
+        <rsc_location id="cli-prefer-web" rsc="web" role="Started">
+          <rule id="cli-prefer-rule-web" score="INFINITY" boolean-op="and">
+            <expression id="cli-prefer-expr-web" attribute="#uname" operation="eq" value="n2" type="string"/>
+            <date_expression id="cli-prefer-lifetime-end-web" operation="lt" end="2026-11-21 13:49:42Z"/>
+          </rule>
+        </rsc_location>
+        """,
         constraints());
   }
 
@@ -42,13 +42,13 @@ class PlacementEditTest {
     edit.ban("web", new MoveTarget("n2", "Promoted", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
-<rsc_location id="cli-ban-web-on-n2" rsc="web" role="Promoted">
-  <rule id="cli-ban-web-on-n2-rule" score="-INFINITY" boolean-op="and">
-    <expression id="cli-ban-web-on-n2-expr" attribute="#uname" operation="eq" value="n2" type="string"/>
-    <date_expression id="cli-ban-web-on-n2-lifetime" operation="lt" end="2026-11-21 13:49:42Z"/>
-  </rule>
-</rsc_location>
-""",
+        <rsc_location id="cli-ban-web-on-n2" rsc="web" role="Promoted">
+          <rule id="cli-ban-web-on-n2-rule" score="-INFINITY" boolean-op="and">
+            <expression id="cli-ban-web-on-n2-expr" attribute="#uname" operation="eq" value="n2" type="string"/>
+            <date_expression id="cli-ban-web-on-n2-lifetime" operation="lt" end="2026-11-21 13:49:42Z"/>
+          </rule>
+        </rsc_location>
+        """,
         constraints());
   }
 

@@ -26,25 +26,25 @@ class IntegrationTest {
       delimiter = '|',
       textBlock =
           """
-kafka   | brokers=k:1 topic=t config.providers=d                    | config.providers
-kafka   | brokers=k:1 topic=t interceptor.classes=a.B               | interceptor.classes
-kafka   | brokers=k:1 topic=t ssl.keystore.location=/root/key       | ssl.keystore.location
-kafka   | brokers=k:1 topic=t sasl.mechanism=GSSAPI                 | sasl.mechanism
-kafka   | brokers=k:1 topic=t security.protocol=SASL_SSL sasl.jaas.config=a.JndiLoginModule~required; | sasl.jaas.config
-kafka   | brokers=k:1 topic=t?additionalProperties.config.providers=d | topic
-kafka   | brokers=k:1 topic=t client.id=#class:java.io.File         | client.id
-kafka   | brokers=k:1 topic=t client.id={{env:HOME}}                | client.id
-kafka   | brokers=k:1 topic=t sasl.jaas.config={secret:hunter2}               | TLS
-webhook | url=file:///etc/cron.d?fileName=hunter2                   | url
-webhook | url=bean:hunter2                                          | url
-webhook | url=http://example.org token=hunter2                      | TLS
-webhook | url=http://u:hunter2@example.org                          | TLS
-webhook | url=http://127.0.0.1.example.org user=u password=hunter2  | TLS
-mqtt    | server=example.org:1883 topic=t user=u password=hunter2   | TLS
-mqtt    | server=example.org topic=t?persistence=FILE               | topic
-mail    | server=file:///tmp from=a@b to=c@d                        | server
-mail    | server=h?mail.smtp.starttls.required=false from=a@b to=c@d | server
-""")
+        kafka   | brokers=k:1 topic=t config.providers=d                    | config.providers
+        kafka   | brokers=k:1 topic=t interceptor.classes=a.B               | interceptor.classes
+        kafka   | brokers=k:1 topic=t ssl.keystore.location=/root/key       | ssl.keystore.location
+        kafka   | brokers=k:1 topic=t sasl.mechanism=GSSAPI                 | sasl.mechanism
+        kafka   | brokers=k:1 topic=t security.protocol=SASL_SSL sasl.jaas.config=a.JndiLoginModule~required; | sasl.jaas.config
+        kafka   | brokers=k:1 topic=t?additionalProperties.config.providers=d | topic
+        kafka   | brokers=k:1 topic=t client.id=#class:java.io.File         | client.id
+        kafka   | brokers=k:1 topic=t client.id={{env:HOME}}                | client.id
+        kafka   | brokers=k:1 topic=t sasl.jaas.config={secret:hunter2}               | TLS
+        webhook | url=file:///etc/cron.d?fileName=hunter2                   | url
+        webhook | url=bean:hunter2                                          | url
+        webhook | url=http://example.org token=hunter2                      | TLS
+        webhook | url=http://u:hunter2@example.org                          | TLS
+        webhook | url=http://127.0.0.1.example.org user=u password=hunter2  | TLS
+        mqtt    | server=example.org:1883 topic=t user=u password=hunter2   | TLS
+        mqtt    | server=example.org topic=t?persistence=FILE               | topic
+        mail    | server=file:///tmp from=a@b to=c@d                        | server
+        mail    | server=h?mail.smtp.starttls.required=false from=a@b to=c@d | server
+        """)
   void rejectsUnsafeParameter(String kind, String pairs, String expected) {
     String problem = problem(kind, pairs);
     assertTrue(problem.contains(expected), problem);

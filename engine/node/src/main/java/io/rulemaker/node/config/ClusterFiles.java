@@ -53,20 +53,20 @@ public final class ClusterFiles {
     }
     String quorum = members.size() == 2 ? "quorum:\n  two_node: true\n" : "";
     return """
-# The node service reads this file at startup. Only "node" differs between the members of a cluster.
-node: %s
-cluster: %s
-%skey: node.key
-data: %s
-%s# Directories of custom policies (.drl); their contents must be the same on every member.
-policies: []
-log-level: info
-# 'rulemaker cluster console enable' starts the web console on all addresses. To restrict this
-# host to one address, or to use another certificate file:
-# http:
-#   listen: 127.0.0.1:7801
-#   certificate: https.pem
-"""
+        # The node service reads this file at startup. Only "node" differs between the members of a cluster.
+        node: %s
+        cluster: %s
+        %skey: node.key
+        data: %s
+        %s# Directories of custom policies (.drl); their contents must be the same on every member.
+        policies: []
+        log-level: info
+        # 'rulemaker cluster console enable' starts the web console on all addresses. To restrict this
+        # host to one address, or to use another certificate file:
+        # http:
+        #   listen: 127.0.0.1:7801
+        #   certificate: https.pem
+        """
         .formatted(node, cluster, where, data, quorum);
   }
 

@@ -26,31 +26,31 @@ import org.junit.jupiter.api.Test;
 class SurvivalWorkerTest {
   private static final String CIB =
       """
-<cib validate-with="pacemaker-4.0" epoch="5" have-quorum="1" dc-uuid="1" execution-date="1795000000">
-  <configuration>
-    <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
-    </cluster_property_set></crm_config>
-    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-    <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
-    <constraints/>
-  </configuration>
-  <status>
-    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
-    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
-  </status>
-</cib>
-""";
+        <cib validate-with="pacemaker-4.0" epoch="5" have-quorum="1" dc-uuid="1" execution-date="1795000000">
+          <configuration>
+            <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
+            </cluster_property_set></crm_config>
+            <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+            <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+            <constraints/>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+          </status>
+        </cib>
+        """;
 
   private static final String RUNNING =
       CIB.replace(
           "id=\"1\" uname=\"n1\" in_ccm=\"true\" crmd=\"online\" join=\"member\""
               + " expected=\"member\"/>",
           """
-id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>
-<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0"
-  operation_key="web_start_0" operation="start" transition-key="1:1:0:e" transition-magic="0:0;1:1:0:e"
-  call-id="2" rc-code="0" op-status="0" interval="0" on_node="n1"/></lrm_resource>
-</lrm_resources></lrm></node_state>""");
+        id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>
+        <lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0"
+          operation_key="web_start_0" operation="start" transition-key="1:1:0:e" transition-magic="0:0;1:1:0:e"
+          call-id="2" rc-code="0" op-status="0" interval="0" on_node="n1"/></lrm_resource>
+        </lrm_resources></lrm></node_state>""");
 
   private static final String BAN =
       """

@@ -45,15 +45,15 @@ class OpenApiTest extends HttpsTest {
   /** A configuration in which every secret parameter value contains "hidden-". */
   private static final String HIDDEN =
       """
-node n1
-node n2
-node n3
-primitive power stonith:fence_ipmilan params ip=hidden-host username=hidden-name password=hidden-word
-primitive vip ocf:heartbeat:IPaddr2 params ip=hidden-address op monitor interval=10s
-primitive reach ocf:pacemaker:ping params host_list=hidden-target multiplier=100
-clone reaches reach
-location connected vip rule -inf: not_defined pingd or pingd lte 0
-""";
+        node n1
+        node n2
+        node n3
+        primitive power stonith:fence_ipmilan params ip=hidden-host username=hidden-name password=hidden-word
+        primitive vip ocf:heartbeat:IPaddr2 params ip=hidden-address op monitor interval=10s
+        primitive reach ocf:pacemaker:ping params host_list=hidden-target multiplier=100
+        clone reaches reach
+        location connected vip rule -inf: not_defined pingd or pingd lte 0
+        """;
 
   private final HttpClient client = client();
   private final List<Operation> operations = new ArrayList<>();

@@ -64,16 +64,16 @@ enum Mode {
   boolean acceptsBaseName() {
     return switch (this) {
       case QUERY_XML,
-              QUERY_RAW_XML,
-              GET,
-              SET,
-              UNSET,
-              GET_PROPERTY,
-              SET_PROPERTY,
-              DELETE,
-              FAIL,
-              ACTIVE_OPERATIONS,
-              ALL_OPERATIONS ->
+          QUERY_RAW_XML,
+          GET,
+          SET,
+          UNSET,
+          GET_PROPERTY,
+          SET_PROPERTY,
+          DELETE,
+          FAIL,
+          ACTIVE_OPERATIONS,
+          ALL_OPERATIONS ->
           true;
       default -> false;
     };

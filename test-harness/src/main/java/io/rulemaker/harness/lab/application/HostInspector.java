@@ -13,12 +13,12 @@ final class HostInspector {
   /** Lists addresses, mounts and processes, excluding zombies and the script's own processes. */
   private static final String LIST_ARTIFACTS_SCRIPT =
       """
-ip -o address show scope global | while read -r _ _ _ address _; do echo "address $address"; done
-while read -r _ _ _ _ path _; do echo "mount $path"; done < /proc/self/mountinfo
-ps -e -ww -o pid=,ppid=,stat=,args= | while read -r pid parent state line; do
-  [ "$pid" = $$ ] || [ "$parent" = $$ ] || [ "${state#Z}" != "$state" ] || echo "process $line"
-done
-""";
+        ip -o address show scope global | while read -r _ _ _ address _; do echo "address $address"; done
+        while read -r _ _ _ _ path _; do echo "mount $path"; done < /proc/self/mountinfo
+        ps -e -ww -o pid=,ppid=,stat=,args= | while read -r pid parent state line; do
+          [ "$pid" = $$ ] || [ "$parent" = $$ ] || [ "${state#Z}" != "$state" ] || echo "process $line"
+        done
+        """;
 
   private HostInspector() {}
 
