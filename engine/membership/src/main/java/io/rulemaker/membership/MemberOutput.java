@@ -130,28 +130,46 @@ public sealed interface MemberOutput {
   /** Cancels the named timer if it is set. */
   record CancelTimer(String timer) implements MemberOutput {}
 
-  /**
-   * Shuts down this node: all actions are rejected, the link is closed, and the service exits.
-   *
-   * @param clean whether its managed resources have stopped; if not, the service must exit
-   *     immediately
-   * @param released whether it may end self-fencing, because it leaves no resource running or a
-   *     quorum has stored which ones
-   * @param fenced whether the node was fenced; if so, the service must not restart automatically
-   */
-  record Leave(boolean clean, boolean released, boolean fenced, String reason)
-      implements MemberOutput {
+  /** Shuts down this node: all actions are rejected, the link is closed, and the service exits. */
+  record Leave(Kind kind, String reason) implements MemberOutput {
+    /** The state in which a node exits. */
+    public enum Kind {
+      /** No resource keeps running, or a quorum has stored which ones, so self-fencing may end. */
+      RELEASED,
+      /** The managed resources have stopped, but no quorum has stored which others may run. */
+      HOLDING,
+      /** Managed resources may still run. */
+      FAILED,
+      /** The node was fenced, so the service must not restart automatically. */
+      FENCED
+    }
+
     /** The exit of a node that has learned that it was fenced. */
     public static final Leave FENCED =
         new Leave(
-            false,
-            false,
-            true,
-            "this node was fenced or confirmed to be down, and must stop; reboot it");
+            Kind.FENCED, "this node was fenced or confirmed to be down, and must stop; reboot it");
 
     /** Creates the exit of a node that was not fenced; it is clean only if no resource runs. */
     public Leave(boolean clean, String reason) {
-      this(clean, clean, false, reason);
+      this(clean ? Kind.RELEASED : Kind.FAILED, reason);
+    }
+
+    /** Returns the exit of a node that has stopped its managed resources. */
+    public static Leave graceful(boolean released, String reason) {
+      return new Leave(released ? Kind.RELEASED : Kind.HOLDING, reason);
+    }
+
+    /** Returns whether the managed resources have stopped; if not, the service exits at once. */
+    public boolean clean() {
+      return released() || kind == Kind.HOLDING;
+    }
+
+    public boolean released() {
+      return kind == Kind.RELEASED;
+    }
+
+    public boolean fenced() {
+      return kind == Kind.FENCED;
     }
   }
 

@@ -274,7 +274,7 @@ public final class ExecutorNode implements Participant {
   private void depart(boolean committed, String circumstance) {
     boolean released = committed || resources.holdings().all().isEmpty();
     String reason = resources.holdings().describeShutdown() + circumstance;
-    leave(new MemberOutput.Leave(true, released, false, reason));
+    leave(MemberOutput.Leave.graceful(released, reason));
   }
 
   private void relay(MemberMessage.ForwardResponse response) {

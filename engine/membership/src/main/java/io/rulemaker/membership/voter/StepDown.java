@@ -79,7 +79,7 @@ final class StepDown {
   void stopGracefully(boolean committed, String circumstance) {
     Holdings holdings = localActions.holdings();
     boolean released = committed || (holdings.all().isEmpty() && !watchdog.isMigrationTarget());
-    stop(new MemberOutput.Leave(true, released, false, holdings.describeShutdown() + circumstance));
+    stop(MemberOutput.Leave.graceful(released, holdings.describeShutdown() + circumstance));
   }
 
   /** Shuts down this member; {@code clean} means that no resources are running. */
