@@ -349,7 +349,9 @@ class WireFormatTest {
         new Recording.StepTaken(
             12,
             List.of(new Event.ShutdownRequested("web1")),
-            List.of(new Recording.Decided(3, List.of("why"), List.of("Stop web"), configuration))),
+            List.of(new Recording.Decided(3, List.of("why"), List.of("Stop web"), configuration)),
+            Recording.Ending.COMPLETED,
+            null),
         new Reply.Recorded("web1", 129, 7, List.of(SEGMENT_OF.apply(cib)), true, 9),
         new MemberMessage.FullStatus(status(cib)),
         new MemberMessage.InitialStatus(status(cib), 65, 12, List.of("web2")),

@@ -82,13 +82,20 @@ class ReplayRecordingTest {
         new RecordingHeader(RecordingHeader.FORMAT, 1, "demo", "2026-01-01T00:00:00Z", "a test");
     try (RecordingWriter writer = RecordingWriter.create(recording, header)) {
       writer.write(
-          "n1", List.of(beginning, new Recording.StepTaken(NOW_MS, events, List.of(decision))));
+          "n1",
+          List.of(
+              beginning,
+              new Recording.StepTaken(
+                  NOW_MS, events, List.of(decision), Recording.Ending.COMPLETED, null)));
       for (Effect.PerformOperation probe : effects.of(Effect.PerformOperation.class)) {
         Event result =
             new Event.OperationFinished(
                 probe.key(), probe.node(), probe.request(), OperationResult.done(7));
         writer.write(
-            "n1", List.of(new Recording.StepTaken(NOW_MS + 500, List.of(result), List.of())));
+            "n1",
+            List.of(
+                new Recording.StepTaken(
+                    NOW_MS + 500, List.of(result), List.of(), Recording.Ending.COMPLETED, null)));
       }
     }
   }

@@ -86,11 +86,6 @@ public sealed interface Recording extends Message {
       Ending ending,
       Element disabledPolicies)
       implements Recording {
-    /** Creates a step that executed all of its decisions. */
-    public StepTaken(long atMs, List<Event> events, List<Decided> decisions) {
-      this(atMs, events, decisions, Ending.COMPLETED, null);
-    }
-
     public StepTaken {
       events = Require.copyOrEmpty(events, "events");
       decisions = Require.copyOrEmpty(decisions, "decisions");

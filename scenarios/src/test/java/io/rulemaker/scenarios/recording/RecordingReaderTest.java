@@ -31,7 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests reading recordings that are complete, truncated, corrupt, or from a newer version. */
 class RecordingReaderTest {
   private static final Recording STEP =
-      new StepTaken(5, List.of(new Event.ShutdownRequested("s1")), List.of());
+      new StepTaken(
+          5,
+          List.of(new Event.ShutdownRequested("s1")),
+          List.of(),
+          Recording.Ending.COMPLETED,
+          null);
 
   @TempDir Path directory;
   private final List<String> notices = new ArrayList<>();

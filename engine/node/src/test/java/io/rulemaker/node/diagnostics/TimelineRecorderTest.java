@@ -355,7 +355,9 @@ class TimelineRecorderTest {
   private void addHarmlessEvents(int count) {
     Event join = new Event.MembershipChanged("n2", List.of("n9"), List.of(), List.of(), true);
     for (int i = 0; i < count; i++) {
-      lines.add(new Recording.StepTaken(BEGIN_MS + 60_000 + i, List.of(join), List.of()));
+      lines.add(
+          new Recording.StepTaken(
+              BEGIN_MS + 60_000 + i, List.of(join), List.of(), Recording.Ending.COMPLETED, null));
     }
   }
 
@@ -381,7 +383,9 @@ class TimelineRecorderTest {
                 2,
                 List.of("n1 was lost"),
                 List.of("  * Move vip"),
-                new Element("transition_graph"))));
+                new Element("transition_graph"))),
+        Recording.Ending.COMPLETED,
+        null);
   }
 
   private Recording segmentStart(long atMs) {

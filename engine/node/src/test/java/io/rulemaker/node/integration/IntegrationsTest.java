@@ -132,7 +132,7 @@ class IntegrationsTest {
     member.onStep(
         3,
         step,
-        new Recording.StepTaken(AT_MS, List.of(), List.of()),
+        new Recording.StepTaken(AT_MS, List.of(), List.of(), Recording.Ending.COMPLETED, null),
         List.of(new TimelineEvent(AT_MS, Kind.FAILURE, "n1", text, List.of())));
   }
 
@@ -190,7 +190,10 @@ class IntegrationsTest {
             List.of());
     for (int step = 1; step <= 2; step++) {
       member.onStep(
-          3, step, new Recording.StepTaken(AT_MS, List.of(), List.of()), List.of(elected));
+          3,
+          step,
+          new Recording.StepTaken(AT_MS, List.of(), List.of(), Recording.Ending.COMPLETED, null),
+          List.of(elected));
     }
     recordFailure(member, 3, "web failed");
     assertEquals("demo/3-1-0 n1 became the leader", next());
@@ -315,7 +318,9 @@ class IntegrationsTest {
               .lines();
       Element graph = new Element("transition_graph");
       Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), actions, graph);
-      Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+      Recording line =
+          new Recording.StepTaken(
+              AT_MS, List.of(), List.of(decided), Recording.Ending.COMPLETED, null);
       member.onStep(3, 7, line, new TimelineBuilder(1_000).take(line));
       JsonNode json = received.poll(20, TimeUnit.SECONDS);
       assertEquals("n1 was lost", json.path("text").asText());
@@ -325,7 +330,9 @@ class IntegrationsTest {
 
       // A different decision with the same number, as from a previous leader, must get no reasons.
       decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
-      line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+      line =
+          new Recording.StepTaken(
+              AT_MS, List.of(), List.of(decided), Recording.Ending.COMPLETED, null);
       member.onStep(3, 8, line, new TimelineBuilder(1_000).take(line));
       json = received.poll(20, TimeUnit.SECONDS);
       assertEquals("n2 was lost", json.path("text").asText());
