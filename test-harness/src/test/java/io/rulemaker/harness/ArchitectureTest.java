@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -23,11 +24,16 @@ import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Observation;
 import io.rulemaker.scheduler.model.Placement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,6 +121,18 @@ class ArchitectureTest {
           "SkipMissingNumbers",
           "ValueLimits");
 
+  /** The classes that must use the types of {@code controller.status} instead of its XML. */
+  private static final DescribedPredicate<JavaClass> STATUS_USERS =
+      resideInAnyPackage("io.rulemaker.controller..", "io.rulemaker.membership..")
+          .and(DescribedPredicate.not(resideInAPackage("io.rulemaker.controller.status")));
+
+  /** The string literals that name the XML of node states and operation histories. */
+  private static final Pattern STATUS_XML =
+      Pattern.compile(
+          "\"(node_state|in_ccm|crmd|join|expected|node_in_maintenance|remote_node"
+              + "|(transient|private)_attributes|lrm(_\\w+)?|shutdown-lock|operation_key|call-id"
+              + "|rc-code|op-[\\w-]+|transition-(key|magic)|last-rc-change|exit-reason)\"");
+
   private static JavaClasses product;
 
   @BeforeAll
@@ -155,6 +173,42 @@ class ArchitectureTest {
                 "io.rulemaker.controller.report..",
                 "io.rulemaker.controller.alert..",
                 "io.rulemaker.analysis.."))
+        .check(product);
+  }
+
+  /** ArchUnit does not see string literals, so this reads the sources. */
+  @Test
+  void onlyStatusPackageNamesTheXmlOfNodeStatesAndHistories() throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (JavaClass one : product.that(STATUS_USERS.and(JavaClass.Predicates.TOP_LEVEL_CLASSES))) {
+      String module = one.getName().split("\\.", -1)[2];
+      Path source =
+          Path.of("../engine", module, "src/main/java", one.getName().replace('.', '/') + ".java");
+      STATUS_XML
+          .matcher(Files.readString(source))
+          .results()
+          .forEach(name -> found.add(one.getSimpleName() + ": " + name.group()));
+    }
+    assertEquals(Set.of(), found, "use NodeState, OperationHistory or HistoryEntry");
+  }
+
+  @Test
+  void onlyStatusReplicationUnwrapsNodeStatesAndHistories() {
+    noClasses()
+        .that(STATUS_USERS)
+        .and()
+        .resideOutsideOfPackage("io.rulemaker.membership.status")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "exposes the XML of the status",
+                access ->
+                    access
+                            .getTargetOwner()
+                            .getPackageName()
+                            .equals("io.rulemaker.controller.status")
+                        && access.getName().matches("xml|\\w+Elements?")))
+        .because("only replication needs the elements, which it copies without interpreting them")
         .check(product);
   }
 

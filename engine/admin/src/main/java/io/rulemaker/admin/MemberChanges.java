@@ -15,7 +15,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.PeerLink;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.io.InterruptedIOException;
@@ -99,9 +99,9 @@ public final class MemberChanges {
   /** Returns whether the service has exited. Repeats the request for nodes that have joined. */
   private static boolean hasStopped(ChangeContext context) {
     try {
-      if (StatusDocument.statesOf(context.state().cib()).stream()
-          .filter(node -> "member".equals(node.get("join")))
-          .anyMatch(node -> StatusDocument.transientAttribute(node, "shutdown") == null)) {
+      if (NodeState.all(context.state().cib()).stream()
+          .filter(NodeState::hasJoined)
+          .anyMatch(node -> node.attribute("shutdown") == null)) {
         context.connection().ask(new Command.StopCluster());
       }
       return false;

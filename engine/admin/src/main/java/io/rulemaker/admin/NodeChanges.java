@@ -11,10 +11,9 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -138,12 +137,9 @@ public final class NodeChanges {
 
   /** Fails if the node is an executor that the leader would immediately add again. */
   private static void rejectOnlineExecutor(Reply.State state, String node) {
-    boolean online =
-        StatusDocument.stateOf(state.cib(), node)
-            .filter(each -> ExecutorNodes.isExecutor(each) && "member".equals(each.get("join")))
-            .isPresent();
+    NodeState known = NodeState.of(state.cib(), node);
     // A file has no members, and no leader that adds nodes.
-    if (online && !state.members().isEmpty()) {
+    if (known.isExecutor() && known.hasJoined() && !state.members().isEmpty()) {
       throw INVALID_ARGUMENT.exception(
           "Cannot delete '%s': the executor is online. Stop the Rulemaker service on it first.",
           node);

@@ -19,7 +19,7 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.IsoDuration;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
@@ -225,7 +225,7 @@ public final class ResourceChanges {
 
   /** The leader keeps the history of a lost node, because it cannot probe that node again. */
   private static void requireNotLost(Element cib, String node) {
-    if (StatusDocument.stateOf(cib, node).filter(StatusDocument::isLost).isPresent()) {
+    if (NodeState.of(cib, node).isLost()) {
       throw INVALID_ARGUMENT.exception(
           "Cannot clear the history of '%1$s': it is lost and may be running resources. Run"
               + " 'rulemaker fence node %1$s', or power it off and run 'rulemaker fence confirm"

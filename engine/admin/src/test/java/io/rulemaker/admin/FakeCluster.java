@@ -28,7 +28,7 @@ import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -388,7 +388,7 @@ public final class FakeCluster implements LiveConnection {
             .filter(each -> node.equals(each.get("uname")))
             .findFirst()
             .orElseThrow();
-    StatusDocument.setTransientAttribute(state, "standby", "on");
+    new NodeState(state).setAttribute("standby", "on");
   }
 
   /** Increments the configuration version, as a change by another client would. */

@@ -1,6 +1,5 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.ControllerTimer.Kind;
@@ -9,12 +8,13 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.SetTimer;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /** Starts the actions of a transition (L-13) by dispatching them or by updating the CIB. */
@@ -80,8 +80,8 @@ final class ActionStarter {
    */
   private boolean followsUnfinishedOperation(GraphAction action) {
     return history(action).stream()
-        .filter(entry -> HistoryWriter.isPending(entry) && "0".equals(entry.get("interval")))
-        .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
+        .filter(entry -> entry.isPending() && !entry.isRecurring())
+        .map(HistoryEntry::key)
         .anyMatch(key -> controller.actionInFlight(key) == null);
   }
 
@@ -118,9 +118,9 @@ final class ActionStarter {
   private boolean repeatsDemotion(GraphAction action) {
     return action.is(Task.DEMOTE)
         && history(action).stream()
-            .filter(entry -> !Task.NOTIFY.toString().equals(entry.get("operation")))
-            .max(Comparator.comparingLong(HistoryWriter::callId))
-            .filter(entry -> HistoryWriter.hasSucceeded(entry, Task.DEMOTE))
+            .filter(entry -> entry.task() != Task.NOTIFY)
+            .max(Comparator.comparingLong(HistoryEntry::callId))
+            .filter(entry -> entry.hasSucceeded(Task.DEMOTE))
             .isPresent();
   }
 
@@ -131,10 +131,10 @@ final class ActionStarter {
   private boolean erasesActiveHistory(GraphAction action) {
     return action.is(Task.DELETE)
         && controller.decision().isActive(action.primitive().id(), action.node())
-        && history(action).stream().noneMatch(each -> HistoryWriter.hasSucceeded(each, Task.STOP));
+        && history(action).stream().noneMatch(each -> each.hasSucceeded(Task.STOP));
   }
 
-  private List<Element> history(GraphAction action) {
+  private List<HistoryEntry> history(GraphAction action) {
     return cib.status().operations(state(action), action.primitive().id());
   }
 
@@ -148,11 +148,7 @@ final class ActionStarter {
     return action.is(Task.DELETE)
         && cib.isConfigured(primitive.id())
         && cib.status().histories(state(action), primitive.id()).stream()
-            .anyMatch(
-                history ->
-                    Objects.equals(primitive.agentClass(), history.get("class"))
-                        && Objects.equals(primitive.provider(), history.get("provider"))
-                        && Objects.equals(primitive.type(), history.get("type")));
+            .anyMatch(history -> history.agent().equals(OperationHistoryWriter.agentOf(primitive)));
   }
 
   private void perform(GraphAction action, Step step) {
@@ -207,7 +203,7 @@ final class ActionStarter {
     String resource = action.primitive().id();
     cib.status()
         .histories(state(action), resource)
-        .forEach(HistoryWriter::markEntriesBeforeFailure);
+        .forEach(OperationHistory::markEntriesBeforeFailure);
     boolean failed = FailCountAttributes.forget(cib.status(), state(action), resource);
     cib.statusChanged();
     if (failed) {
@@ -216,14 +212,11 @@ final class ActionStarter {
   }
 
   private void recordMaintenance(GraphAction action) {
-    action
-        .maintenance()
-        .forEach(
-            (id, on) -> cib.status().nodeState(id, id).set("node_in_maintenance", on ? "1" : "0"));
+    action.maintenance().forEach((id, on) -> cib.status().nodeState(id, id).setMaintenance(on));
     cib.statusChanged();
   }
 
-  private Element state(GraphAction action) {
+  private NodeState state(GraphAction action) {
     return cib.status().nodeState(action.node(), action.nodeId());
   }
 }

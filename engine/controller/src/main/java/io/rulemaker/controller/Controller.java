@@ -12,6 +12,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.TransitionEnded;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.EventRecorder;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -162,7 +163,7 @@ public final class Controller {
 
   /** Returns a node's promise to fence itself, if it has made one. */
   public Optional<WatchdogPromise> watchdogPromise(String node) {
-    return WatchdogPromise.of(cib.status().find(node));
+    return Optional.ofNullable(cib.status().find(node)).flatMap(WatchdogPromise::of);
   }
 
   /**
@@ -267,7 +268,7 @@ public final class Controller {
   }
 
   /** Returns the node states that may have changed since the last call. */
-  public Set<Element> drainModifiedStates() {
+  public Set<NodeState> drainModifiedStates() {
     return cib.status().drainAccessedStates();
   }
 
@@ -474,7 +475,7 @@ public final class Controller {
       if (transition.hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
         leaving.remove(node);
         history.nodeLeft(node);
-        cib.nodeState(node).set("expected", "down");
+        cib.nodeState(node).setExpected(NodeState.Phase.DOWN);
         cib.statusChanged();
         step.add(new LetLeave(key(0, 0), identity.term(), node));
       }

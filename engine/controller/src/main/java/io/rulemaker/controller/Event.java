@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -73,10 +74,11 @@ public sealed interface Event extends Message {
       this(leader, joined, lost, left, quorate, List.of());
     }
 
-    /** Returns the {@code node_state} that a joined node retained, or null if it retained none. */
-    public Element historyOf(String node) {
+    /** Returns the state that a joined node retained, or null if it retained none. */
+    public NodeState historyOf(String node) {
       return histories.stream()
-          .filter(state -> node.equals(state.get("uname")))
+          .map(NodeState::new)
+          .filter(state -> node.equals(state.name()))
           .findFirst()
           .orElse(null);
     }

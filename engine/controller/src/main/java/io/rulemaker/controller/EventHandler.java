@@ -1,12 +1,11 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
-import io.rulemaker.scheduler.config.ExecutorNodes;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
@@ -113,7 +112,7 @@ final class EventHandler {
     }
     for (String node : event.joined()) {
       results.abandon(node);
-      ExecutorNodes.mark(cib.nodeState(node), event.executors().contains(node));
+      cib.nodeState(node).setExecutor(event.executors().contains(node));
       boolean joined = join(node, event.historyOf(node), step);
       boolean voted = !joined && event.joined().contains(event.leader());
       controller.abortAndDecide(voted ? event.leader() + BECAME_LEADER : node + " joined");
@@ -130,7 +129,7 @@ final class EventHandler {
   }
 
   /** Adds a node. Returns false if it was already up under the previous leader. */
-  private boolean join(String node, Element retained, Step step) {
+  private boolean join(String node, NodeState retained, Step step) {
     if (retained == null && history.isPresent(node)) {
       history.nodeLost(node); // The node restarted before a leader noticed its absence.
     }

@@ -1,10 +1,10 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.FailCountWriter;
-import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicySet;
@@ -33,7 +33,7 @@ public final class FailCountAttributes {
    *     even with {@code on-fail=ignore}
    */
   void count(
-      Element nodeState,
+      NodeState nodeState,
       OperationRequest request,
       boolean repeated,
       boolean startFailureIsFatal,
@@ -49,23 +49,20 @@ public final class FailCountAttributes {
     switch (count.amount()) {
       case TIME_ONLY -> {}
       case ONE -> increment(nodeState, operation, nowSeconds);
-      case INFINITY ->
-          StatusDocument.setTransientAttribute(
-              nodeState, COUNT + operation, Score.text(Score.INFINITY));
+      case INFINITY -> nodeState.setAttribute(COUNT + operation, Score.text(Score.INFINITY));
     }
-    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+    nodeState.setAttribute(TIME + operation, Long.toString(nowSeconds));
   }
 
   /** Counts one failure of an operation, which is named {@code RESOURCE#TASK_INTERVAL}. */
-  static void increment(Element nodeState, String operation, long nowSeconds) {
-    String old = StatusDocument.transientAttribute(nodeState, COUNT + operation);
-    StatusDocument.setTransientAttribute(
-        nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
-    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+  static void increment(NodeState nodeState, String operation, long nowSeconds) {
+    String old = nodeState.attribute(COUNT + operation);
+    nodeState.setAttribute(COUNT + operation, FailCountWriter.incrementCount(old));
+    nodeState.setAttribute(TIME + operation, Long.toString(nowSeconds));
   }
 
   /** Returns the resources that have a fail count on a node. */
-  static List<String> resources(Element nodeState) {
+  static List<String> resources(NodeState nodeState) {
     return names(nodeState)
         .filter(name -> name.startsWith(COUNT))
         .map(name -> name.substring(COUNT.length()).replaceFirst("#.*", ""))
@@ -73,7 +70,7 @@ public final class FailCountAttributes {
         .toList();
   }
 
-  static boolean any(Element nodeState, String resource) {
+  static boolean any(NodeState nodeState, String resource) {
     return !names(nodeState, resource, COUNT).isEmpty();
   }
 
@@ -81,10 +78,10 @@ public final class FailCountAttributes {
    * Removes the fail count and last-failure attributes of a resource, or of one operation if {@code
    * #TASK_INTERVAL} is appended. Returns true if any existed.
    */
-  static boolean clear(Element nodeState, String resource) {
+  static boolean clear(NodeState nodeState, String resource) {
     List<String> names = names(nodeState, resource, COUNT);
     names.addAll(names(nodeState, resource, TIME));
-    names.forEach(name -> StatusDocument.setTransientAttribute(nodeState, name, null));
+    names.forEach(name -> nodeState.setAttribute(name, null));
     return !names.isEmpty();
   }
 
@@ -95,38 +92,21 @@ public final class FailCountAttributes {
    *
    * @return whether a failure was recorded
    */
-  public static boolean forget(StatusDocument status, Element state, String resource) {
+  public static boolean forget(StatusDocument status, NodeState state, String resource) {
     boolean any = clear(state, resource);
-    for (Element record : status.histories(state, resource)) {
-      List<Element> entries = record.children("lrm_rsc_op");
-      for (Element failure : entries) {
-        if (!(resource + "_last_failure_0").equals(failure.id())) {
-          continue;
-        }
-        failure.detach();
-        any = true;
-        String failedOperation = failure.get("operation_key");
-        for (Element entry : entries) {
-          boolean recurring = !"0".equals(entry.get("interval", "0"));
-          boolean older = HistoryWriter.callId(entry) < HistoryWriter.callId(failure);
-          if (recurring && older && entry.id().equals(failedOperation)) {
-            entry.detach();
-          }
-        }
-      }
+    for (OperationHistory history : status.histories(state, resource)) {
+      any |= history.removeFailure();
     }
     return any;
   }
 
-  private static List<String> names(Element nodeState, String resource, String prefix) {
+  private static List<String> names(NodeState nodeState, String resource, String prefix) {
     return names(nodeState)
         .filter(name -> name.startsWith(prefix + resource + "#") || name.equals(prefix + resource))
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static Stream<String> names(Element nodeState) {
-    return nodeState.childrenOf("transient_attributes", "instance_attributes").stream()
-        .flatMap(set -> set.children("nvpair").stream())
-        .map(pair -> pair.get("name", ""));
+  private static Stream<String> names(NodeState nodeState) {
+    return nodeState.attributes().map(NodeState.Attribute::name);
   }
 }

@@ -3,7 +3,10 @@ package io.rulemaker.controller;
 import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,10 +35,10 @@ final class HistoryCleaner {
    */
   void clear(Event.HistoryCleared event) {
     List<String> ids = event.resource() == null ? null : primitives(event.resource());
-    for (Element state : status.nodeStates()) {
+    for (NodeState state : status.nodeStates()) {
       if (appliesTo(event, state)) {
-        for (Element history : StatusDocument.historiesOf(state)) {
-          String id = history.id();
+        for (OperationHistory history : state.histories()) {
+          String id = history.resource();
           boolean selected = ids == null || ids.contains(stripInstanceNumber(id));
           if (!selected || !clearFailCounts(state, id, event)) {
             continue;
@@ -58,13 +61,12 @@ final class HistoryCleaner {
    * Returns whether to clear the history of a node. A lost node is skipped: it cannot be probed, so
    * its resources would appear to be stopped.
    */
-  private static boolean appliesTo(Event.HistoryCleared event, Element state) {
-    return (event.node() == null || event.node().equals(state.get("uname")))
-        && !StatusDocument.isLost(state);
+  private static boolean appliesTo(Event.HistoryCleared event, NodeState state) {
+    return (event.node() == null || event.node().equals(state.name())) && !state.isLost();
   }
 
   /** Clears the selected fail counts, and returns whether the history must be cleared too. */
-  private boolean clearFailCounts(Element state, String id, Event.HistoryCleared event) {
+  private boolean clearFailCounts(NodeState state, String id, Event.HistoryCleared event) {
     String operation = event.operation();
     boolean due = operation == null && (!event.failuresOnly() || failed(state, id));
     for (String name : List.of(id, stripInstanceNumber(id))) {
@@ -99,32 +101,26 @@ final class HistoryCleaner {
 
   /** Removes the empty histories of deleted resources, which no probe would fill. */
   void removeEmptyOrphans() {
-    for (Element state : status.nodeStates()) {
-      for (Element history : StatusDocument.historiesOf(state)) {
-        if (history.child("lrm_rsc_op") == null && !isConfigured(history.id())) {
-          status.removeResourceHistory(state, history.id());
+    for (NodeState state : status.nodeStates()) {
+      for (OperationHistory history : state.histories()) {
+        if (history.entries().isEmpty() && !isConfigured(history.resource())) {
+          status.removeResourceHistory(state, history.resource());
         }
       }
     }
   }
 
-  private static boolean isFailedStop(Element operation) {
-    return "stop".equals(operation.get("operation"))
-        && !"0".equals(operation.get("rc-code"))
-        && !HistoryWriter.isPending(operation);
+  private static boolean isFailedStop(HistoryEntry operation) {
+    return operation.task() == Task.STOP && operation.exitCode() != 0 && !operation.isPending();
   }
 
-  static boolean isFailure(Element operation, String resource) {
-    return (resource + "_last_failure_0").equals(operation.id());
-  }
-
-  private boolean failed(Element state, String resource) {
+  private boolean failed(NodeState state, String resource) {
     // Check for a failed stop too, because the fail count and the last-failure entry may have
     // expired while the resource was still not stopped.
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()
-            .anyMatch(operation -> isFailedStop(operation) || isFailure(operation, resource));
+            .anyMatch(operation -> isFailedStop(operation) || operation.isLastFailureOf(resource));
   }
 
   /** Returns the IDs of the primitives that make up a configured resource. */

@@ -1,9 +1,8 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -24,7 +23,7 @@ final class MigrationOrder {
     boolean establishesState = request.is(Task.START) || request.is(Task.STOP) || request.probes();
     if (establishesState && status.mayHaveMigrated(request.resource())) {
       OptionalLong departure =
-          latest(status, request, entry -> isMigrationTo(request.node(), entry));
+          latest(status, request, entry -> entry.isMigrationTo(request.node()));
       return departure.isPresent() ? Math.max(nowSeconds, departure.getAsLong() + 1) : nowSeconds;
     }
     if (request.is(Task.MIGRATE_TO)) {
@@ -38,19 +37,14 @@ final class MigrationOrder {
   static boolean probesTarget(StatusDocument status, OperationRequest request) {
     return request.probes()
         && status.mayHaveMigrated(request.resource())
-        && latest(status, request, entry -> isMigrationTo(request.node(), entry)).isPresent();
-  }
-
-  private static boolean isMigrationTo(String target, Element entry) {
-    return Task.MIGRATE_TO.toString().equals(entry.get("operation"))
-        && target.equalsIgnoreCase(entry.get("migrate_target"));
+        && latest(status, request, entry -> entry.isMigrationTo(request.node())).isPresent();
   }
 
   private static OptionalLong latest(
-      StatusDocument status, OperationRequest request, Predicate<Element> selected) {
+      StatusDocument status, OperationRequest request, Predicate<HistoryEntry> selected) {
     return status.operationsOnAllNodes(request.resource()).stream()
         .filter(selected)
-        .mapToLong(entry -> Integers.parse(entry.get("last-rc-change")).orElse(0))
+        .mapToLong(HistoryEntry::changedAtSeconds)
         .max();
   }
 }

@@ -1,6 +1,5 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
@@ -11,12 +10,14 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.LockedHistories;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.OperationRecord.Ending;
 import io.rulemaker.controller.status.ParameterDigest;
-import io.rulemaker.scheduler.status.ConfigurationChanges;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
 import java.util.Set;
@@ -54,14 +55,16 @@ final class OperationHistoryWriter {
     if (TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())) {
       return;
     }
-    Element state = history.nodeState(action);
-    LockedHistories.updateAgent(cib.status(), state, action.primitive());
-    for (Element record : cib.status().histories(state, action.primitive().id())) {
-      cib.saveHistory(key, state.get("uname"), record);
+    NodeState state = history.nodeState(action);
+    for (OperationHistory record : cib.status().histories(state, action.primitive().id())) {
+      if (record.isLocked() && record.entries().isEmpty()) {
+        record.setAgent(agentOf(action.primitive())); // It may have changed since the shutdown.
+      }
+      cib.saveHistory(key, state.name(), record);
     }
     history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
     if (action.expectedExitCode() != ExitCode.NOT_RUNNING) {
-      LockedHistories.unlock(cib.status(), state, action.primitive().id());
+      cib.status().unlock(state, action.primitive().id());
     }
     cib.statusChanged();
   }
@@ -69,7 +72,7 @@ final class OperationHistoryWriter {
   /** Records the result of an action, using the request that the node actually ran. */
   void recordResult(GraphAction action, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
-    Element state = history.nodeState(action);
+    NodeState state = history.nodeState(action);
     OperationResult result = event.result();
     boolean definitionChanged = !ActionRequestFactory.operation(action).isFor(event.request());
     if (event.request().probes() && definitionChanged) {
@@ -78,9 +81,9 @@ final class OperationHistoryWriter {
     }
     if (definitionChanged && ROLE_CHANGING_TASKS.contains(action.type())) {
       recordForeign(cib, event, expected(action, result), nowSeconds);
-      for (Element entry : cib.status().operations(state, event.request().resource())) {
-        if (event.key().toString().equals(entry.get("transition-key"))) {
-          entry.set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
+      for (HistoryEntry entry : cib.status().operations(state, event.request().resource())) {
+        if (event.key().toString().equals(entry.keyText())) {
+          entry.markStartedWithOldDefinition();
         }
       }
       return;
@@ -97,17 +100,22 @@ final class OperationHistoryWriter {
           recordAgent(cib, state, event.request());
         }
         unlockUnlessStopped(cib, state, event);
-        if (action.is(Task.STOP) && isExpectedResult(ExitCode.OK, result)) {
-          LockedHistories.lock(cib.status(), state, action);
+        if (action.is(Task.STOP)
+            && isExpectedResult(ExitCode.OK, result)
+            && action.lockedSince() > 0) {
+          cib.status()
+              .histories(state, action.primitive().id())
+              .forEach(each -> each.lock(action.lockedSince()));
         }
       }
     }
     cib.statusChanged();
   }
 
-  private static void unlockUnlessStopped(WorkingCib cib, Element state, OperationFinished event) {
+  private static void unlockUnlessStopped(
+      WorkingCib cib, NodeState state, OperationFinished event) {
     if (!isExpectedResult(ExitCode.NOT_RUNNING, event.result())) {
-      LockedHistories.unlock(cib.status(), state, event.request().resource());
+      cib.status().unlock(state, event.request().resource());
     }
   }
 
@@ -122,13 +130,13 @@ final class OperationHistoryWriter {
     return exitCode != ExitCode.NOT_INSTALLED && !ExitCode.isConclusive(exitCode);
   }
 
-  private void removeCancelledEntry(Element state, GraphAction cancel) {
+  private void removeCancelledEntry(NodeState state, GraphAction cancel) {
     String resource = cancel.primitive().id();
     String task = cancel.meta().getOrDefault("operation", "monitor");
     String id = resource + "_" + task + "_" + cancel.intervalMs();
     cib.status().operations(state, resource).stream()
         .filter(entry -> id.equals(entry.id()))
-        .forEach(Element::detach);
+        .forEach(HistoryEntry::remove);
   }
 
   /**
@@ -143,14 +151,15 @@ final class OperationHistoryWriter {
   static void recordRejected(WorkingCib cib, OperationFinished event) {
     TransitionKey key = event.key();
     OperationRequest request = event.request();
-    Element state = cib.nodeState(request.node());
-    for (Element entry : cib.status().operations(state, request.resource())) {
-      if (key.toString().equals(entry.get("transition-key"))) {
-        Element before = event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
+    NodeState state = cib.nodeState(request.node());
+    for (HistoryEntry entry : cib.status().operations(state, request.resource())) {
+      if (key.toString().equals(entry.keyText())) {
+        OperationHistory before =
+            event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
         if (before != null) {
-          restoreReplacedEntry(entry.parent(), entry, before);
+          entry.rollBackTo(before);
         } else if (request.recurring()) {
-          entry.detach();
+          entry.remove();
         } else {
           cib.status().clearOperationHistory(state, request.resource());
         }
@@ -160,44 +169,15 @@ final class OperationHistoryWriter {
     }
   }
 
-  /**
-   * Restores the history entry that a pending entry replaced. Only that entry is restored, so that
-   * failures that were cleared in the meantime do not reappear. Results recorded in the meantime
-   * are renumbered so that they sort after the restored entry.
-   */
-  private static void restoreReplacedEntry(Element record, Element pending, Element before) {
-    int index = record.children().indexOf(pending);
-    pending.detach();
-    LockedHistories.copyLock(before, record);
-    List<Element> earlier = before.children("lrm_rsc_op");
-    Element restored =
-        earlier.stream().filter(entry -> pending.id().equals(entry.id())).findFirst().orElse(null);
-    if (restored == null) {
-      return;
-    }
-    List<String> earlierResults =
-        earlier.stream()
-            .filter(entry -> HistoryWriter.callId(entry) > 0)
-            .map(entry -> entry.get("transition-magic"))
-            .toList();
-    for (Element entry : record.children("lrm_rsc_op")) {
-      long callId = HistoryWriter.callId(entry);
-      if (callId > 0 && !earlierResults.contains(entry.get("transition-magic"))) {
-        entry.set("call-id", Long.toString(callId + Math.max(0, HistoryWriter.callId(restored))));
-      }
-    }
-    record.insert(index, restored.copy());
-  }
-
   /** Records and counts a reported failure. Returns false if the resource has no history there. */
   static boolean recordReportedFailure(
       WorkingCib cib, Event.FailureReported event, long nowSeconds) {
-    Element state = cib.nodeState(event.node());
+    NodeState state = cib.nodeState(event.node());
     String resource = event.resource();
     if (cib.status().operations(state, resource).isEmpty()) {
       return false;
     }
-    Element history = cib.status().histories(state, resource).get(0);
+    OperationHistory history = cib.status().histories(state, resource).get(0);
     Ending failed = Ending.simulated(ExitCode.ERROR, "Simulated failure", nowSeconds);
     new HistoryWriter(cib.status())
         .record(state, resource, OperationRecord.of(history, Task.ASYNCMON, event.node(), failed));
@@ -230,9 +210,8 @@ final class OperationHistoryWriter {
   private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
     return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
-        .filter(entry -> Task.STOP.toString().equals(entry.get("operation")))
-        .filter(HistoryWriter::isPending)
-        .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
+        .filter(entry -> entry.task() == Task.STOP && entry.isPending())
+        .map(HistoryEntry::key)
         .filter(key -> key != null && !key.equals(event.key()))
         .findFirst()
         .orElse(null);
@@ -241,7 +220,7 @@ final class OperationHistoryWriter {
   private static void recordForeign(
       WorkingCib cib, OperationFinished event, int expected, long nowSeconds) {
     OperationRequest request = event.request();
-    Element state = cib.nodeState(request.node());
+    NodeState state = cib.nodeState(request.node());
     AgentId agent = request.agent();
     long atSeconds = MigrationOrder.timeOf(cib.status(), request, nowSeconds);
     if (request.probes()) {
@@ -273,13 +252,10 @@ final class OperationHistoryWriter {
    * Records the agent that started or found an instance. If it is not the configured agent, the
    * scheduler restarts the resource. The history of a failed resource outlives a change of agent.
    */
-  private static void recordAgent(WorkingCib cib, Element state, OperationRequest request) {
+  private static void recordAgent(WorkingCib cib, NodeState state, OperationRequest request) {
     AgentId agent = request.agent();
-    for (Element history : cib.status().histories(state, request.resource())) {
-      history
-          .set("class", agent.standard())
-          .set("provider", agent.provider())
-          .set("type", agent.type());
+    for (OperationHistory history : cib.status().histories(state, request.resource())) {
+      history.setAgent(new AgentName(agent.standard(), agent.provider(), agent.type()));
     }
   }
 
@@ -287,17 +263,16 @@ final class OperationHistoryWriter {
    * Removes the entries of the recurring operations that the last change of state has ended. Once a
    * probe replaces the entry of that change, they would again determine the role.
    */
-  private static void removeEndedMonitors(List<Element> entries, String resource) {
+  private static void removeEndedMonitors(List<HistoryEntry> entries, String resource) {
     long changed =
         entries.stream()
-            .filter(entry -> STATE_CHANGING_TASKS.contains(Task.of(entry.get("operation"))))
-            .mapToLong(HistoryWriter::callId)
+            .filter(entry -> STATE_CHANGING_TASKS.contains(entry.task()))
+            .mapToLong(HistoryEntry::callId)
             .reduce(0, Math::max);
-    for (Element entry : entries) {
-      boolean recurring =
-          !"0".equals(entry.get("interval")) && !entry.id().equals(resource + "_last_failure_0");
-      if (recurring && !HistoryWriter.isPending(entry) && HistoryWriter.callId(entry) < changed) {
-        entry.detach();
+    for (HistoryEntry entry : entries) {
+      boolean recurring = entry.isRecurring() && !entry.isLastFailureOf(resource);
+      if (recurring && !entry.isPending() && entry.callId() < changed) {
+        entry.remove();
       }
     }
   }
@@ -307,12 +282,12 @@ final class OperationHistoryWriter {
    * was recorded when it began, because the request in the event may come from an earlier leader or
    * from a replayed recording.
    */
-  private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
+  private static ParameterDigest digest(WorkingCib cib, NodeState state, OperationFinished event) {
     OperationRequest request = event.request();
     if (request.recurring()) {
-      for (Element entry : cib.status().operations(state, request.resource())) {
-        if (request.key().equals(entry.id()) && entry.has("op-digest")) {
-          return ParameterDigest.known(entry.get("op-digest"));
+      for (HistoryEntry entry : cib.status().operations(state, request.resource())) {
+        if (request.key().equals(entry.id()) && entry.digest().isPresent()) {
+          return entry.digest().get();
         }
       }
     }
@@ -321,6 +296,10 @@ final class OperationHistoryWriter {
         request.recurring(),
         request.meta().get("timeout"),
         event.result().traits());
+  }
+
+  static AgentName agentOf(GraphAction.Instance primitive) {
+    return new AgentName(primitive.agentClass(), primitive.provider(), primitive.type());
   }
 
   private static Ending ending(TransitionKey key, OperationResult result, long nowSeconds) {

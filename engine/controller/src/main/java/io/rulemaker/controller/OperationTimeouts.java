@@ -5,7 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +59,9 @@ final class OperationTimeouts {
   }
 
   private static Set<String> resourcesWithHistory(Element cib) {
-    return StatusDocument.statesOf(cib).stream()
-        .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .map(history -> InstanceIds.stripInstanceNumber(history.id()))
+    return NodeState.all(cib).stream()
+        .flatMap(state -> state.histories().stream())
+        .map(history -> InstanceIds.stripInstanceNumber(history.resource()))
         .collect(Collectors.toSet());
   }
 

@@ -1,7 +1,7 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,13 +12,10 @@ public final class PrivateAttributes {
   /** Returns the values of one attribute by node name; nodes without it are left out. */
   public static Map<String, String> byNode(Element cib, String name) {
     Map<String, String> values = new TreeMap<>();
-    String block = StatusDocument.attributeBlockName(true);
-    if (cib.child("status") != null) {
-      for (Element state : StatusDocument.statesOf(cib)) {
-        String value = StatusDocument.transientAttribute(state, block, name);
-        if (value != null && state.get("uname") != null) {
-          values.put(state.get("uname"), value);
-        }
+    for (NodeState state : NodeState.all(cib)) {
+      String value = state.attribute(name, /* forAgents= */ true);
+      if (value != null && !state.name().isEmpty()) {
+        values.put(state.name(), value);
       }
     }
     return values;

@@ -133,7 +133,7 @@ final class ResultProcessor {
 
   private boolean hasRecordedFailure(OperationRequest request) {
     return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
-        .anyMatch(entry -> HistoryCleaner.isFailure(entry, request.resource()));
+        .anyMatch(entry -> entry.isLastFailureOf(request.resource()));
   }
 
   /** Returns whether an operation was rejected without being run. */

@@ -1,7 +1,7 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.Map;
@@ -48,10 +48,8 @@ public record WatchdogPromise(long deviceMs, long lossDetectionMs) {
     cib.set(COMMITTED, entries.isEmpty() ? null : entries);
   }
 
-  /** Reads the promise from a {@code node_state} element, which may be null. */
-  static Optional<WatchdogPromise> of(Element state) {
-    String block = StatusDocument.attributeBlockName(true);
-    return parse(state == null ? null : StatusDocument.transientAttribute(state, block, ATTRIBUTE));
+  static Optional<WatchdogPromise> of(NodeState state) {
+    return parse(state.attribute(ATTRIBUTE, /* forAgents= */ true));
   }
 
   private static Optional<WatchdogPromise> parse(String value) {

@@ -5,9 +5,10 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.TransitionKey;
-import io.rulemaker.controller.status.HistoryEffects;
-import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.LockedHistories;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.NodeState.Phase;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
@@ -19,13 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The CIB on which the controller bases its decisions, with the updates that events make to it:
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  private record SavedHistory(String node, Element history) {}
+  private record SavedHistory(String node, OperationHistory history) {}
 
   private final Map<TransitionKey, SavedHistory> savedHistories = new HashMap<>();
   private final Element cib;
@@ -51,12 +53,12 @@ final class WorkingCib {
   }
 
   /** Saves a resource's history, so that it can be restored if the action is never delivered. */
-  void saveHistory(TransitionKey key, String node, Element history) {
+  void saveHistory(TransitionKey key, String node, OperationHistory history) {
     savedHistories.put(key, new SavedHistory(node, history.copy()));
   }
 
   /** Removes and returns the history saved before an action, or null if there is none. */
-  Element takeSavedHistory(TransitionKey key) {
+  OperationHistory takeSavedHistory(TransitionKey key) {
     SavedHistory saved = savedHistories.remove(key);
     return saved == null ? null : saved.history();
   }
@@ -67,13 +69,15 @@ final class WorkingCib {
    * pending entry of an earlier action.
    */
   void pruneSavedHistories() {
-    savedHistories.values().removeIf(saved -> !hasPendingEntry(saved.node(), saved.history().id()));
+    savedHistories
+        .values()
+        .removeIf(saved -> !hasPendingEntry(saved.node(), saved.history().resource()));
   }
 
   private boolean hasPendingEntry(String node, String resource) {
-    Element state = status.find(node);
+    NodeState state = status.find(node);
     return state != null
-        && status.operations(state, resource).stream().anyMatch(HistoryWriter::isPending);
+        && status.operations(state, resource).stream().anyMatch(HistoryEntry::isPending);
   }
 
   void statusChanged() {
@@ -86,9 +90,7 @@ final class WorkingCib {
     Element old = cib.child("configuration");
     Set<String> removed = nodes(old);
     removed.removeAll(nodes(configuration));
-    if (old != null) {
-      old.detach();
-    }
+    old.detach();
     cib.insert(0, configuration.copy());
     SchemaUpgrade.upgrade(cib, notice -> {});
     CibVersion.of(cib).afterConfigurationChange(change.adminEpoch()).writeTo(cib);
@@ -99,8 +101,7 @@ final class WorkingCib {
     cleaner.removeEmptyOrphans();
     for (String node : removed) {
       boolean isDown =
-          status.nodeStates().stream()
-              .noneMatch(s -> node.equals(s.get("uname")) && "member".equals(s.get("join")));
+          status.nodeStates().stream().noneMatch(s -> node.equals(s.name()) && s.hasJoined());
       if (isDown) {
         // Drop the removed node's state, or the node would stay in the status output and be fenced
         // repeatedly.
@@ -119,8 +120,8 @@ final class WorkingCib {
    */
   private void syncNodeIds() {
     Set<String> taken = new LinkedHashSet<>();
-    for (Element state : status.nodeStates()) {
-      String id = status.configuredId(state.get("uname"));
+    for (NodeState state : status.nodeStates()) {
+      String id = status.configuredId(state.name());
       if (id != null) {
         taken.add(id);
       }
@@ -128,12 +129,11 @@ final class WorkingCib {
         if (state.id() != null && state.id().equals(cib.get("dc-uuid"))) {
           cib.set("dc-uuid", id);
         }
-        state.set("id", id);
-        state.children("lrm").forEach(lrm -> lrm.set("id", id));
+        state.setId(id);
       }
     }
-    for (Element state : status.nodeStates()) {
-      String name = state.get("uname");
+    for (NodeState state : status.nodeStates()) {
+      String name = state.name();
       if (status.configuredId(name) == null && taken.contains(state.id())) {
         // Another node now has this ID. Drop the stale state so that the two are not confused.
         status.drop(name);
@@ -156,12 +156,9 @@ final class WorkingCib {
         .forEach(connection -> names.add(connection.id()));
     names.remove(null);
     names.stream().filter(name -> !isExecutor(name)).forEach(this::addExecutor);
-    for (Element state : StatusDocument.statesOf(cib)) {
-      String name = state.get("uname");
-      if (ExecutorNodes.isExecutor(state)
-          && !names.contains(name)
-          && expectedDown(name)
-          && !isMember(name)) {
+    for (NodeState state : NodeState.all(cib)) {
+      String name = state.name();
+      if (state.isExecutor() && !names.contains(name) && expectedDown(name) && !isMember(name)) {
         status.drop(name);
       }
     }
@@ -169,25 +166,22 @@ final class WorkingCib {
 
   /** Marks a node as an executor. One that was never seen counts as down, and is not fenced. */
   void addExecutor(String node) {
-    Element state = ExecutorNodes.mark(nodeState(node), true);
-    if (!state.has("join")) {
-      state.set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "down");
+    NodeState state = nodeState(node);
+    state.setExecutor(true);
+    if (state.join() == Phase.UNSEEN) {
+      state.markAbsent(Phase.DOWN);
     }
   }
 
   boolean isExecutor(String node) {
-    Element state = status.find(node);
-    return state != null && ExecutorNodes.isExecutor(state);
+    NodeState state = status.find(node);
+    return state != null && state.isExecutor();
   }
 
   private static Set<String> nodes(Element configuration) {
     Set<String> names = new LinkedHashSet<>();
-    Element nodes = configuration == null ? null : configuration.child("nodes");
-    if (nodes != null) {
-      nodes.children("node").stream()
-          .filter(node -> node.has("uname"))
-          .forEach(node -> names.add(node.get("uname")));
-    }
+    configuration.childrenOf("nodes", "node").forEach(node -> names.add(node.get("uname")));
+    names.remove(null);
     return names;
   }
 
@@ -226,7 +220,7 @@ final class WorkingCib {
    * Returns the state of a node. An unconfigured node is not added to the configuration, because a
    * machine with that name may belong to another cluster and would be fenced.
    */
-  Element nodeState(String node) {
+  NodeState nodeState(String node) {
     return status.nodeState(node);
   }
 
@@ -234,7 +228,7 @@ final class WorkingCib {
    * Returns the state of a member or an executor. A new member is added to the configuration, and a
    * new executor is scheduled once the leader has committed its entry.
    */
-  private Element member(String node) {
+  private NodeState member(String node) {
     return isExecutor(node) ? nodeState(node) : status.resolveNodeState(node);
   }
 
@@ -245,42 +239,28 @@ final class WorkingCib {
    *     probed
    * @return whether the node has newly joined, rather than remained a member across a leader change
    */
-  boolean join(String node, Element history, long nowSeconds) {
-    Element state = member(node);
-    boolean previouslySeen = state.has("in_ccm") && !"pending".equals(state.get("join"));
-    keepingLocks(
-        state,
-        () -> {
-          status.forget(state);
-          if (history != null) {
-            status.restoreHistory(state, history);
-          }
-        });
-    // Across a leader change, a member keeps its original join time.
-    String known = history == null || previouslySeen ? "" : history.get("in_ccm", "");
-    boolean wasMember = known.matches("[1-9]\\d+");
-    String since = wasMember ? known : Long.toString(nowSeconds);
-    state.set("in_ccm", since).set("crmd", since).set("join", "member").set("expected", "member");
-    statusChanged();
-    return !wasMember;
+  boolean join(String node, NodeState history, long nowSeconds) {
+    NodeState state = member(node);
+    replaceHistory(state, history);
+    return state.markJoined(history, nowSeconds);
   }
 
-  /** Keeps a node's shutdown locks across a change that discards or replaces its history. */
-  private void keepingLocks(Element state, Runnable change) {
-    List<Element> locks = LockedHistories.of(state);
-    change.run();
-    locks.stream()
-        .filter(lock -> cleaner.isConfigured(lock.id()))
-        .forEach(lock -> LockedHistories.restore(status, state, lock));
+  /** Discards or replaces a node's history and attributes, but keeps its shutdown locks. */
+  private void replaceHistory(NodeState state, NodeState retained) {
+    List<OperationHistory> before = state.histories();
+    status.forget(state);
+    if (retained != null) {
+      status.restoreHistory(state, retained);
+    }
+    before.stream()
+        .filter(history -> history.isLocked() && cleaner.isConfigured(history.resource()))
+        .forEach(history -> status.restoreLock(state, history));
+    statusChanged();
   }
 
   /** Records that an executor may be up. It keeps its history until it joins or is lost. */
   void markNodeAwaited(String node, long nowSeconds) {
-    Element state = nodeState(node);
-    if (!isMember(node)) {
-      state.set("in_ccm", Long.toString(nowSeconds)).set("crmd", Long.toString(nowSeconds));
-    }
-    state.set("join", "pending").set("expected", "member");
+    nodeState(node).markAwaited(nowSeconds);
     statusChanged();
   }
 
@@ -289,50 +269,47 @@ final class WorkingCib {
    * This applies even if it had requested shutdown, because its resources may not have stopped yet.
    */
   void markNodeLost(String node) {
-    StatusDocument.setTransientAttribute(member(node), "shutdown", null);
-    member(node).set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "member");
+    member(node).setAttribute("shutdown", null);
+    member(node).markAbsent(Phase.MEMBER);
     statusChanged();
   }
 
   /** Records that a node shut down gracefully. It keeps its shutdown locks. */
   void markNodeLeft(String node) {
-    Element state = nodeState(node);
-    keepingLocks(state, () -> markNodeDown(state));
+    NodeState state = nodeState(node);
+    state.markAbsent(Phase.DOWN);
+    replaceHistory(state, null);
   }
 
   /** Records that a node is known to be running no resources, and discards its history. */
-  void markNodeDown(Element state) {
-    HistoryEffects.markNodeDown(status, state);
-    state.set("in_ccm", "0").set("crmd", "0");
+  void markNodeDown(NodeState state) {
+    state.markAbsent(Phase.DOWN);
+    status.forget(state);
     statusChanged();
   }
 
-  Optional<Element> stateWithId(String id) {
+  Optional<NodeState> stateWithId(String id) {
     return status.nodeStates().stream().filter(state -> id.equals(state.id())).findFirst();
   }
 
   boolean expectedDown(String node) {
-    Element state = status.find(node);
-    return state != null && "down".equals(state.get("expected"));
+    NodeState state = status.find(node);
+    return state != null && state.isExpectedDown();
   }
 
   boolean isMember(String node) {
-    Element state = status.find(node);
-    return state != null && "member".equals(state.get("join"));
+    NodeState state = status.find(node);
+    return state != null && state.hasJoined();
   }
 
   void setAttribute(String node, String name, String value) {
-    StatusDocument.setTransientAttribute(nodeState(node), name, value);
+    nodeState(node).setAttribute(name, value);
     statusChanged();
   }
 
   void setAttribute(Event.AttributeChanged change) {
-    StatusDocument.setTransientAttribute(
-        nodeState(change.node()),
-        StatusDocument.attributeBlockName(change.forAgents()),
-        change.set(),
-        change.name(),
-        change.value());
+    nodeState(change.node())
+        .setAttribute(change.name(), change.value(), change.forAgents(), change.set());
     statusChanged();
   }
 
@@ -342,13 +319,10 @@ final class WorkingCib {
    * each decision, because the options can change after an attribute was set.
    */
   void limitExecutorHealth(long nowSeconds) {
-    List<Element> reported =
-        StatusDocument.statesOf(cib).stream()
-            .filter(ExecutorNodes::isExecutor)
-            .flatMap(
-                state -> state.childrenOf("transient_attributes", "instance_attributes").stream())
-            .flatMap(set -> set.children("nvpair").stream())
-            .filter(pair -> pair.get("name", "").startsWith("#health"))
+    Predicate<NodeState.Attribute> isHealth = each -> each.name().startsWith("#health");
+    List<NodeState> reported =
+        NodeState.all(cib).stream()
+            .filter(state -> state.isExecutor() && state.attributes().anyMatch(isHealth))
             .toList();
     if (reported.isEmpty()) {
       return;
@@ -357,10 +331,12 @@ final class WorkingCib {
     if (options.symmetric || options.healthStrategy.equals("none")) {
       return;
     }
-    for (Element pair : reported) {
-      if (options.score(pair.get("value")).orElse(0) > 0) {
-        pair.set("value", "0");
-        statusChanged();
+    for (NodeState state : reported) {
+      for (NodeState.Attribute health : state.attributes().filter(isHealth).toList()) {
+        if (options.score(health.value()).orElse(0) > 0) {
+          state.setAttribute(health.name(), "0");
+          statusChanged();
+        }
       }
     }
   }

@@ -16,7 +16,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -426,7 +426,7 @@ class ControllerTest extends ControllerSteps {
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
     String node = open("start", "db").node();
-    Element retained = StatusDocument.stateOf(controller.cib(), node).orElseThrow().copy();
+    Element retained = NodeState.of(controller.cib(), node).xml().copy();
     open.clear();
 
     Effects rejoined =

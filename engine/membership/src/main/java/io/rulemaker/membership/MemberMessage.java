@@ -6,6 +6,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
@@ -567,12 +568,22 @@ public sealed interface MemberMessage extends Message {
             .thenComparingLong(NodeSnapshot::confirmedNumber);
 
     public NodeSnapshot {
-      Require.name(Require.present(head, "head").get("uname"), "uname");
+      Require.name(new NodeState(Require.present(head, "head")).name(), "uname");
       histories = Require.all(histories, "histories");
     }
 
     public String name() {
-      return head.get("uname");
+      return membership().name();
+    }
+
+    /** Returns the state without its attributes and histories. It must not be modified. */
+    public NodeState membership() {
+      return new NodeState(head);
+    }
+
+    /** Returns a copy of the complete state. */
+    public NodeState toState() {
+      return NodeState.assemble(head, attributes, histories);
     }
 
     /** Returns a copy with other {@code lrm_resource} elements. */
@@ -598,7 +609,7 @@ public sealed interface MemberMessage extends Message {
       long confirmedTerm,
       long confirmedNumber) {
     public NodeChange {
-      Require.name(Require.present(head, "head").get("uname"), "uname");
+      Require.name(new NodeState(Require.present(head, "head")).name(), "uname");
       histories = Require.all(histories, "histories");
       removedHistories = Require.all(removedHistories, "removedHistories");
     }

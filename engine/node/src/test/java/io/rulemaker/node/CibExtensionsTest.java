@@ -11,7 +11,7 @@ import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.WatchdogPromise;
-import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -47,7 +47,7 @@ class CibExtensionsTest {
         .getOrCreateChild("lrm_resources")
         .add("lrm_resource", "web")
         .add("lrm_rsc_op", "web_last_0")
-        .set(HistoryWriter.UNCONFIRMED, "true")
+        .set(HistoryEntry.UNCONFIRMED, "true")
         .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
 
     golden.assertMatches(CibWriter.write(cib));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -118,8 +118,6 @@ class CutOffTest {
   }
 
   private static boolean isConnected(ScriptedCluster cluster, String executor) {
-    return StatusDocument.stateOf(cluster.machine("a").state().cib(), executor)
-        .filter(state -> "member".equals(state.get("join")))
-        .isPresent();
+    return NodeState.of(cluster.machine("a").state().cib(), executor).hasJoined();
   }
 }

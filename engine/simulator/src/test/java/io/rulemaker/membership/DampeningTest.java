@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event.AttributeChanged;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import org.junit.jupiter.api.Test;
 
 /** Tests dampening of node attribute changes (specification L-26). */
@@ -25,7 +25,7 @@ class DampeningTest {
     for (Element state :
         cluster.machine("c").state().cib().child("status").children("node_state")) {
       if (node.equals(state.get("uname"))) {
-        return StatusDocument.transientAttribute(state, "pingd");
+        return new NodeState(state).attribute("pingd");
       }
     }
     return null;

@@ -12,7 +12,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberMessage.RegisterExecutor;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.ScriptedCluster.Machine;
@@ -170,7 +170,7 @@ class ExecutorLimitsTest {
   }
 
   private int count(String tag) {
-    return StatusDocument.stateOf(leader.state().cib(), "x").orElseThrow().descendants(tag).size();
+    return NodeState.of(leader.state().cib(), "x").xml().descendants(tag).size();
   }
 
   private Reply set(String name, String value) {

@@ -11,7 +11,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -188,11 +188,8 @@ class ExecutorParametersTest {
 
   private void assertHealthOnAllMembers(String expected) {
     for (String member : List.of("a", "b", "c")) {
-      Element state =
-          StatusDocument.stateOf(cluster.machine(member).state().cib(), "x").orElseThrow();
-      assertEquals(
-          expected,
-          StatusDocument.transientAttribute(state, "instance_attributes", "#health-disk"));
+      Element state = NodeState.of(cluster.machine(member).state().cib(), "x").xml();
+      assertEquals(expected, new NodeState(state).attribute("#health-disk"));
     }
   }
 

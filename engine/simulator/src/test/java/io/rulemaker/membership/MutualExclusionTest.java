@@ -11,7 +11,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -320,7 +320,7 @@ class MutualExclusionTest extends MutualExclusionSteps {
     configure(changed);
     configure(changed + MAINTENANCE);
 
-    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "c").orElseThrow();
+    Element state = NodeState.of(cluster.machine("b").state().cib(), "c").xml();
     assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
   }
 
@@ -385,7 +385,7 @@ class MutualExclusionTest extends MutualExclusionSteps {
 
     submit(new Event.HistoryCleared("db", "b", false));
 
-    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "b").orElseThrow();
+    Element state = NodeState.of(cluster.machine("b").state().cib(), "b").xml();
     assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,7 @@ class RedefinedResourceTest extends MutualExclusionSteps {
     configure(clone.replace("Dummy", "Delay"));
 
     assertRunsOn("a", "b", "c");
-    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "c").orElseThrow();
+    Element state = NodeState.of(cluster.machine("b").state().cib(), "c").xml();
     assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
     assertEquals(Set.of(), reportedHolders());
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class ToolCommandsTest {
     cluster.run(100);
     cluster.settle();
 
-    Element state = StatusDocument.stateOf(cluster.machine("c").state().cib(), "b").orElseThrow();
+    Element state = NodeState.of(cluster.machine("c").state().cib(), "b").xml();
     Element pair = state.child("transient_attributes").pair("instance_attributes", "count");
     assertEquals("4", pair.get("value"));
     assertEquals("counters", pair.parent().id());
@@ -53,7 +53,7 @@ class ToolCommandsTest {
     cluster.settle();
 
     Element cib = cluster.machine("b").state().cib();
-    for (List<Element> entries : List.of(cib.descendants("node"), StatusDocument.statesOf(cib))) {
+    for (List<Element> entries : List.of(cib.descendants("node"), cib.descendants("node_state"))) {
       assertEquals(
           List.of("1 a", "2 b", "3 c"),
           entries.stream().map(node -> node.id() + " " + node.get("uname")).sorted().toList());

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,9 +114,7 @@ class UnfencedExecutorTest {
     cluster.machine("a").pause(false);
     cluster.settle();
 
-    assertFalse(
-        StatusDocument.isLost(
-            StatusDocument.stateOf(cluster.machine("b").state().cib(), "x").orElseThrow()));
+    assertFalse(NodeState.of(cluster.machine("b").state().cib(), "x").isLost());
     assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
   }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.virtual.CibQueries;
@@ -253,10 +253,7 @@ final class RandomSteps {
       return null;
     }
     // Change the transient value if there is one, because it overrides the permanent value.
-    boolean isTransient =
-        StatusDocument.stateOf(state.observed().cib, node)
-            .map(status -> StatusDocument.transientAttribute(status, name))
-            .isPresent();
+    boolean isTransient = NodeState.of(state.observed().cib, node).attribute(name) != null;
     return step().set(isTransient ? "attribute" : "node-attribute", change);
   }
 

@@ -9,7 +9,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.report.Cause;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
@@ -40,14 +40,14 @@ record Alternatives(Cluster observed, long now) {
    */
   Set<String> onHealthyNodes() {
     Element cib = observed.cib.copy();
-    for (Element state : StatusDocument.statesOf(cib)) {
-      Node node = observed.nodes.named(state.get("uname", state.id()));
-      state.removeChildren(child -> child.is("lrm"));
+    for (NodeState state : NodeState.all(cib)) {
+      Node node = observed.nodes.named(state.xml().get("uname", state.id()));
+      state.removeHistories();
       if (node != null && node.available()) {
-        state.set("in_ccm", Long.toString(now)).set("crmd", Long.toString(now));
-        state.findAll(this::isRecoverableFailure).forEach(Element::detach);
+        state.xml().set("in_ccm", Long.toString(now)).set("crmd", Long.toString(now));
+        state.xml().findAll(this::isRecoverableFailure).forEach(Element::detach);
       } else {
-        state.set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "down");
+        state.markAbsent(NodeState.Phase.DOWN);
       }
     }
     return converge(cib, observed.policies);

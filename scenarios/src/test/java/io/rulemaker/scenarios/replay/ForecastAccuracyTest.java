@@ -276,8 +276,7 @@ class ForecastAccuracyTest {
     Element begin = cib.copy();
     if (forecast.failure().startsWith("a ping target")) {
       StatusDocument status = new StatusDocument(begin);
-      nodes.forEach(
-          node -> StatusDocument.setTransientAttribute(status.nodeState(node), "pingd", "0"));
+      nodes.forEach(node -> status.nodeState(node).setAttribute("pingd", "0"));
     }
     return begin;
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeClusterParts;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.List;
@@ -277,10 +277,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
 
   @Test
   void rejectsRefreshOfLostNode() {
-    StatusDocument.stateOf(cluster.cib, "n2")
-        .orElseThrow()
-        .set("join", "down")
-        .set("expected", "member");
+    NodeState.of(cluster.cib, "n2").xml().set("join", "down").set("expected", "member");
 
     refused(64, "resource", "refresh", "db", "--node", "n2");
 

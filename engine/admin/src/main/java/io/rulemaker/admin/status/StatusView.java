@@ -8,14 +8,12 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.Uncertainty;
-import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -77,14 +75,11 @@ public record StatusView(Reply.State state, Cluster cluster) {
       return state.cib() == null ? Uncertainty.NONE : Uncertainty.recordedIn(state.cib());
     }
     Set<String> nodes = new TreeSet<>();
-    Element status = state.cib().child("status");
-    for (Element node : status == null ? List.<Element>of() : status.children("node_state")) {
-      String name = node.get("uname", "");
+    for (NodeState node : NodeState.all(state.cib())) {
+      String name = node.name();
       // Executors report only to a leader that has quorum.
-      boolean reachable =
-          ExecutorNodes.isExecutor(node) ? state.quorate() : state.members().contains(name);
-      boolean joined = "member".equals(node.get("join"));
-      if (joined ? !reachable : "member".equals(node.get("expected"))) {
+      boolean reachable = node.isExecutor() ? state.quorate() : state.members().contains(name);
+      if (node.hasJoined() ? !reachable : node.isExpectedUp()) {
         nodes.add(name);
       }
     }

@@ -2,14 +2,13 @@ package io.rulemaker.analysis.history;
 
 import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.analysis.survive.ServiceLocations;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.status.HistoryWriter;
-import java.util.Comparator;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.OperationHistory;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -54,13 +53,13 @@ record Observation(State service, State promoted) {
    * Interprets an entry of the operation history. The source of a migration may already have handed
    * the resource over.
    */
-  private static Observation of(Element entry) {
-    Task task = Task.of(entry.get("operation", ""));
-    ExecutionStatus status = ExecutionStatus.ofCode(Integers.parse(entry.get("op-status"), 0));
-    return task == Task.MIGRATE_TO || entry.has(HistoryWriter.UNCONFIRMED)
+  private static Observation of(HistoryEntry entry) {
+    Task task = entry.task();
+    ExecutionStatus status =
+        ExecutionStatus.ofCode(Integers.parse(entry.xml().get("op-status"), 0));
+    return task == Task.MIGRATE_TO || entry.xml().has(HistoryEntry.UNCONFIRMED)
         ? UNKNOWN
-        : of(
-            task, isRecurring(entry), status, Integers.parse(entry.get("rc-code"), ExitCode.ERROR));
+        : of(task, entry.isRecurring(), status, entry.exitCode());
   }
 
   /**
@@ -71,37 +70,32 @@ record Observation(State service, State promoted) {
   record Recorded(Observation state, long sinceSeconds) {}
 
   /** Interprets the operation history of a resource on a node. */
-  static Recorded ofHistory(Element history) {
+  static Recorded ofHistory(OperationHistory history) {
     Recorded last = new Recorded(NOTHING, 0);
     boolean dated = false;
-    for (Element entry : chronological(history)) {
+    for (HistoryEntry entry : chronological(history)) {
       // A pending promotion replaces the entry of the start that preceded it.
       boolean promoting =
-          HistoryWriter.isPending(entry)
-              && Task.of(entry.get("operation", "")) == Task.PROMOTE
+          entry.isPending()
+              && entry.task() == Task.PROMOTE
               && (last.state.service == null || last.state.service == State.RUNNING);
       Observation seen = promoting ? PROMOTING : of(entry);
-      if (seen.service != null && !(isRecurring(entry) && dated && seen.equals(last.state))) {
-        String time = entry.get("last-rc-change", "");
+      if (seen.service != null && !(entry.isRecurring() && dated && seen.equals(last.state))) {
+        String time = entry.xml().get("last-rc-change", "");
         last = new Recorded(seen, time.matches("\\d{1,12}") ? Long.parseLong(time) : 0);
         // An entry without a call ID has the time of the pending operation that replaced it.
-        dated = HistoryWriter.callId(entry) >= 0;
+        dated = entry.callId() >= 0;
       }
     }
     return last;
   }
 
   /** Returns the entries of a history in order, without recurring operations that are pending. */
-  private static List<Element> chronological(Element history) {
-    return history.children("lrm_rsc_op").stream()
-        .filter(entry -> !(isRecurring(entry) && HistoryWriter.isPending(entry)))
-        .sorted(
-            Comparator.comparing(HistoryWriter::isPending).thenComparingLong(HistoryWriter::callId))
+  private static List<HistoryEntry> chronological(OperationHistory history) {
+    return history.entries().stream()
+        .filter(entry -> !(entry.isRecurring() && entry.isPending()))
+        .sorted(HistoryEntry.CHRONOLOGICAL)
         .toList();
-  }
-
-  private static boolean isRecurring(Element entry) {
-    return !entry.get("interval", "0").equals("0");
   }
 
   /** Passes on the state of the service and of its promoted role, if this observation shows one. */

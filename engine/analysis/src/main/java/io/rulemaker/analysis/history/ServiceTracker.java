@@ -6,12 +6,12 @@ import static io.rulemaker.controller.report.Timeline.ONGOING;
 
 import io.rulemaker.analysis.history.Observation.State;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -190,14 +190,14 @@ final class ServiceTracker {
    * Applies the operation history of a connected node. A history has only the last operation of
    * each resource, so it cannot show that a service was down.
    */
-  void restore(Element nodeState, long atMs) {
-    for (Element history : StatusDocument.historiesOf(nodeState)) {
-      if (!"stonith".equals(history.get("class"))) {
+  void restore(NodeState nodeState, long atMs) {
+    for (OperationHistory history : nodeState.histories()) {
+      if (!"stonith".equals(history.agent().agentClass())) {
         Observation.Recorded last = Observation.ofHistory(history);
         last.state()
             .forEach(
-                history.id(),
-                nodeState.get("uname", ""),
+                history.resource(),
+                nodeState.name(),
                 (instance, state) -> restore(instance, state, last.sinceSeconds(), atMs));
       }
     }

@@ -27,7 +27,7 @@ import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -174,11 +174,11 @@ public final class TimelineBuilder {
     configured(atMs, beginning.cib().child("configuration"));
     // A new leader's CIB has states only for absent members; the others join in its first step.
     boolean current = isAfterFirstStep(beginning);
-    for (Element state : StatusDocument.statesOf(beginning.cib())) {
-      if (ExecutorNodes.isExecutor(state)) {
-        services.addExecutor(state.get("uname", ""));
+    for (NodeState state : NodeState.all(beginning.cib())) {
+      if (state.isExecutor()) {
+        services.addExecutor(state.name());
       }
-      if (current && hasJoined(state) && !"down".equals(state.get("expected"))) {
+      if (current && state.hasJoined() && !state.isExpectedDown()) {
         services.restore(state, atMs);
       }
     }
@@ -193,12 +193,7 @@ public final class TimelineBuilder {
     String leader = beginning.controller().node();
     return beginning.transitions() > 0
         || !beginning.causes().isEmpty()
-        || StatusDocument.statesOf(beginning.cib()).stream()
-            .anyMatch(state -> leader.equals(state.get("uname")) && hasJoined(state));
-  }
-
-  private static boolean hasJoined(Element state) {
-    return "member".equals(state.get("join"));
+        || NodeState.of(beginning.cib(), leader).hasJoined();
   }
 
   /** Records which services should run from now on, so that a requested stop is not an outage. */
@@ -285,7 +280,7 @@ public final class TimelineBuilder {
         node -> change.joined().contains(node) || change.left().contains(node),
         change.holders(),
         atMs);
-    change.histories().forEach(history -> services.restore(history, atMs));
+    change.histories().forEach(history -> services.restore(new NodeState(history), atMs));
     quorum(contactMs, atMs, change.quorate());
     services.detectOutages(atMs);
   }

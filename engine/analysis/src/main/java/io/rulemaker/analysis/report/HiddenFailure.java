@@ -1,11 +1,10 @@
 package io.rulemaker.analysis.report;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -31,9 +30,9 @@ public record HiddenFailure(String resource, String node) {
           .forEach(resource -> healthy.add(of(resource, node)));
     }
     Set<HiddenFailure> found = new HashSet<>();
-    for (Element state : StatusDocument.statesOf(cluster.cib)) {
-      for (Element history : StatusDocument.historiesOf(state)) {
-        HiddenFailure instance = new HiddenFailure(history.id(), state.get("uname"));
+    for (NodeState state : NodeState.all(cluster.cib)) {
+      for (OperationHistory history : state.histories()) {
+        HiddenFailure instance = new HiddenFailure(history.resource(), state.name());
         if (healthy.contains(instance) && endsWithFailure(history)) {
           found.add(instance);
         }
@@ -53,13 +52,11 @@ public record HiddenFailure(String resource, String node) {
         && resource.seen.pendingTask() == null;
   }
 
-  private static boolean endsWithFailure(Element history) {
-    return history.children("lrm_rsc_op").stream()
-        .filter(entry -> !HistoryWriter.isPending(entry))
-        .filter(entry -> Task.of(entry.get("operation", "")) != Task.NOTIFY)
-        .max(Comparator.comparingLong(HistoryWriter::callId))
-        .map(entry -> Integers.parse(entry.get("rc-code"), ExitCode.ERROR))
-        .filter(exitCode -> !ExitCode.isHealthy(exitCode))
+  private static boolean endsWithFailure(OperationHistory history) {
+    return history.entries().stream()
+        .filter(entry -> !entry.isPending() && entry.task() != Task.NOTIFY)
+        .max(Comparator.comparingLong(HistoryEntry::callId))
+        .filter(entry -> !ExitCode.isHealthy(entry.exitCode()))
         .isPresent();
   }
 }

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.FailCountWriter;
 import io.rulemaker.controller.status.HistoryEffects;
 import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.model.AgentName;
@@ -124,8 +125,8 @@ public record Injections(
     }
   }
 
-  private static Element bringUp(Element state) {
-    return state.set("crmd", "online").set("join", "member").set("expected", "member");
+  private static Element bringUp(NodeState state) {
+    return state.xml().set("crmd", "online").set("join", "member").set("expected", "member");
   }
 
   private static void setProperty(Element cib, String name, String value) {
@@ -167,7 +168,7 @@ public record Injections(
       errors.accept("Invalid resource name: " + name);
       return;
     }
-    Element state = document.resolveNodeState(spec.node());
+    NodeState state = document.resolveNodeState(spec.node());
     failCounts.count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
     OperationRecord operation = record(spec, resource.config.agent(), clockSeconds);
     if (!new HistoryWriter(document).record(state, name, operation)) {

@@ -110,7 +110,7 @@ record BaselineSimulation(
         for (Primitive primitive : clone.primitives()) {
           for (Node node : primitive.seen.activeOn) {
             String score = "master-" + InstanceIds.stripInstanceNumber(primitive.id);
-            StatusDocument.setTransientAttribute(status.nodeState(node.name), score, "1");
+            status.nodeState(node.name).setAttribute(score, "1");
             any = true;
           }
         }

@@ -15,8 +15,7 @@ record ConnectivityFailures(ConnectivityAgent agent) {
   void reached(Element cib, Collection<String> nodes, int count) {
     StatusDocument status = new StatusDocument(cib);
     for (String node : nodes) {
-      StatusDocument.setTransientAttribute(
-          status.nodeState(node), agent.attribute(), agent.value(count));
+      status.nodeState(node).setAttribute(agent.attribute(), agent.value(count));
     }
   }
 

@@ -96,9 +96,7 @@ record FailureScenarios(
     return new FailureCase(
         "node " + node + " stays in standby",
         Set.of(node),
-        (cib, request) ->
-            StatusDocument.setTransientAttribute(
-                new StatusDocument(cib).nodeState(node), "standby", "on"));
+        (cib, request) -> new StatusDocument(cib).nodeState(node).setAttribute("standby", "on"));
   }
 
   private List<String> fenceDevices() {

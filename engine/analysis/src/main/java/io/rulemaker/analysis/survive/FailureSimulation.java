@@ -225,8 +225,7 @@ final class FailureSimulation implements SimulationListener {
       if ("on".equals(action.meta().get("stonith_action"))) {
         // Without this record, every later decision would unfence the node and restart its
         // resources.
-        StatusDocument.setTransientAttribute(
-            status.nodeState(action.node()), "#node-unfenced", Long.toString(now));
+        status.nodeState(action.node()).setAttribute("#node-unfenced", Long.toString(now));
       } else if (node != null) {
         // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);

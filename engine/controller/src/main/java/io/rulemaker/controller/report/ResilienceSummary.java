@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.AnalysisResult;
+import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,17 +55,17 @@ public record ResilienceSummary(
    */
   public static String basisOf(Element cib) {
     Set<String> facts = new TreeSet<>(Set.of(CibVersion.of(cib).configuration()));
-    for (Element state : cib.childrenOf("status", "node_state")) {
-      String node = state.get("uname") + " ";
+    for (NodeState state : NodeState.all(cib)) {
+      String node = state.name() + " ";
       // The fencing of a lost node changes only its expected state.
-      facts.add(node + state.get("join") + " " + state.get("expected"));
-      if ("down".equals(state.get("expected"))) {
+      facts.add(node + state.join() + " " + state.expected());
+      if (state.isExpectedDown()) {
         continue; // Its attributes affect no decision, so no analysis would follow a change.
       }
-      for (Element pair : state.descendants("nvpair")) {
-        String name = pair.get("name", "");
+      for (NodeState.Attribute pair : state.allAttributes()) {
+        String name = pair.name();
         if (name.equals("standby") || name.startsWith("fail-count-")) {
-          facts.add(node + name + "=" + pair.get("value"));
+          facts.add(node + name + "=" + pair.value());
         }
       }
     }

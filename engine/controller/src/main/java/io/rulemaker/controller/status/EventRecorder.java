@@ -4,13 +4,11 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -100,16 +98,12 @@ public final class EventRecorder {
       return;
     }
     add(Type.NODE_LOST, node, "", "", false);
-    StatusDocument.stateOf(cib, node).stream()
-        .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .forEach(operations -> recordLossIfActive(operations, node));
+    NodeState.of(cib, node).histories().forEach(operations -> recordLossIfActive(operations, node));
   }
 
   /** Records that a node was fenced. Call this before the node's operation history is cleared. */
   public void nodeFenced(String node) {
-    boolean member =
-        StatusDocument.stateOf(cib, node).filter(s -> "member".equals(s.get("join"))).isPresent();
-    if (member || isPresent(node)) {
+    if (NodeState.of(cib, node).hasJoined() || isPresent(node)) {
       nodeLost(node);
     }
     add(Type.NODE_FENCED, node, "", "", false);
@@ -120,20 +114,17 @@ public final class EventRecorder {
     return last == null ? null : last.type();
   }
 
-  private void recordLossIfActive(Element operations, String node) {
-    Element last =
-        operations.children("lrm_rsc_op").stream()
-            .filter(entry -> Integers.parse(entry.get("interval"), 0) == 0)
-            .filter(entry -> Task.of(entry.get("operation", "")) != Task.NOTIFY)
-            .max(
-                Comparator.comparing(HistoryWriter::isPending)
-                    .thenComparingLong(HistoryWriter::callId))
+  private void recordLossIfActive(OperationHistory operations, String node) {
+    HistoryEntry last =
+        operations.entries().stream()
+            .filter(entry -> !entry.isRecurring() && entry.task() != Task.NOTIFY)
+            .max(HistoryEntry.CHRONOLOGICAL)
             .orElse(null);
     if (last == null) {
       return;
     }
-    Task task = Task.of(last.get("operation", ""));
-    int exitCode = HistoryWriter.isPending(last) ? -1 : Integers.parse(last.get("rc-code"), -1);
+    Task task = last.task();
+    int exitCode = last.isPending() ? -1 : last.exitCode();
     boolean promoted =
         task == Task.PROMOTE ? exitCode == ExitCode.OK : exitCode == ExitCode.PROMOTED;
     boolean active =
@@ -143,7 +134,8 @@ public final class EventRecorder {
           default -> true;
         };
     if (active) {
-      resourceLost(operations.id(), node, promoted || isPromoted(operations.id(), node));
+      resourceLost(
+          operations.resource(), node, promoted || isPromoted(operations.resource(), node));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.rulemaker.controller.status;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
@@ -32,7 +31,7 @@ public final class FailCountWriter {
 
   /** Updates the fail count and last-failure time if the exit code indicates a failure. */
   public void count(
-      Element nodeState,
+      NodeState nodeState,
       String resource,
       String task,
       long intervalMs,
@@ -48,7 +47,7 @@ public final class FailCountWriter {
     String count =
         fatal && !alwaysIncrements
             ? Score.text(Score.INFINITY)
-            : incrementCount(StatusDocument.transientAttribute(nodeState, name));
+            : incrementCount(nodeState.attribute(name));
     String time = Long.toString(atSeconds);
     set(nodeState, name, count, alwaysIncrements ? "value++" : count);
     set(nodeState, "last-failure-" + suffix, time, time);
@@ -69,9 +68,9 @@ public final class FailCountWriter {
     }
   }
 
-  private void set(Element nodeState, String name, String value, String shown) {
+  private void set(NodeState nodeState, String name, String value, String shown) {
     log.accept(
         "Injecting attribute " + name + "=" + shown + " into /node_state '" + nodeState.id() + "'");
-    StatusDocument.setTransientAttribute(nodeState, name, value);
+    nodeState.setAttribute(name, value);
   }
 }

@@ -1,6 +1,5 @@
 package io.rulemaker.controller.status;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Map;
@@ -68,14 +67,15 @@ public final class HistoryEffects {
     return false;
   }
 
-  /** Marks a node as down and clears its history. */
-  public static void markNodeDown(StatusDocument document, Element state) {
-    state.set("in_ccm", "false").set("crmd", "offline").set("join", "down").set("expected", "down");
+  /** Marks a node as down, as crm_simulate does, and clears its history. */
+  public static void markNodeDown(StatusDocument document, NodeState state) {
+    state.xml().set("in_ccm", "false").set("crmd", "offline");
+    state.setPhases(NodeState.Phase.DOWN, NodeState.Phase.DOWN);
     document.forget(state);
   }
 
-  /** Returns the {@code node_state} element of the node on which an action runs. */
-  public Element nodeState(GraphAction action) {
+  /** Returns the state of the node on which an action runs. */
+  public NodeState nodeState(GraphAction action) {
     String id = action.head().router() != null ? action.node() : action.nodeId();
     return document.nodeState(action.node(), id);
   }

@@ -2,17 +2,13 @@ package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes operations to the operation history of resources (SO-33 steps 2 to 7). */
 public final class HistoryWriter {
-  /**
-   * Marks an entry that is no evidence of a resource's state: no agent reported it, or a later
-   * failure has expired. It affects no decision.
-   */
-  public static final String UNCONFIRMED = "unconfirmed";
 
   private static final String TRANSITION_ID = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
@@ -25,13 +21,13 @@ public final class HistoryWriter {
   /**
    * Records an operation.
    *
-   * @param nodeState the {@code node_state} element of the node where it ran
+   * @param nodeState the state of the node where it ran
    * @param shownName the resource's display name; the history is looked up by this name before the
    *     resource id
    * @return whether it could be recorded; false for an agent of an unknown class
    */
-  public boolean record(Element nodeState, String shownName, OperationRecord operation) {
-    Element history = existing(nodeState, shownName, operation.agent().resource());
+  public boolean record(NodeState nodeState, String shownName, OperationRecord operation) {
+    OperationHistory history = existing(nodeState, shownName, operation.agent().resource());
     long callId = operation.pending() ? -1 : 1 + lastCallId(history);
     if (history == null) {
       if (!operation.agent().isValid()) {
@@ -40,7 +36,7 @@ public final class HistoryWriter {
       history = findOrCreateHistory(nodeState, operation.agent());
     }
     for (String id : entryIds(operation)) {
-      fill(entry(history, id), operation, callId);
+      fill(history.xml().getOrCreateChild(OperationHistory.ENTRY, id), operation, callId);
     }
     if (operation.migrationTarget() != null) {
       document.migrationRecorded(history);
@@ -52,8 +48,8 @@ public final class HistoryWriter {
    * Looks up a resource's history by display name, then by resource id. Returns null if neither
    * lookup finds exactly one history.
    */
-  private Element existing(Element nodeState, String shownName, String id) {
-    List<Element> found = document.histories(nodeState, shownName);
+  private OperationHistory existing(NodeState nodeState, String shownName, String id) {
+    List<OperationHistory> found = document.histories(nodeState, shownName);
     if (found.size() != 1) {
       found = document.histories(nodeState, id);
     }
@@ -61,53 +57,21 @@ public final class HistoryWriter {
   }
 
   /** Returns the first history with the resource's id, creating one if there is none. */
-  private Element findOrCreateHistory(Element nodeState, OperationRecord.Agent agent) {
-    List<Element> same = document.histories(nodeState, agent.resource());
+  private OperationHistory findOrCreateHistory(NodeState nodeState, OperationRecord.Agent agent) {
+    List<OperationHistory> same = document.histories(nodeState, agent.resource());
     if (!same.isEmpty()) {
       return same.get(0);
     }
-    Element history =
-        new Element("lrm_resource")
-            .set("id", agent.resource())
-            .set("class", agent.agentClass())
-            .set("provider", agent.provider())
-            .set("type", agent.type());
-    return document.addHistory(nodeState, history);
+    OperationHistory history =
+        new OperationHistory(new Element("lrm_resource").set("id", agent.resource()));
+    history.setAgent(new AgentName(agent.agentClass(), agent.provider(), agent.type()));
+    document.addHistory(nodeState, history);
+    return history;
   }
 
-  private static long lastCallId(Element history) {
-    List<Element> entries = history == null ? List.of() : history.children("lrm_rsc_op");
-    return entries.stream().mapToLong(HistoryWriter::callId).reduce(0, Math::max);
-  }
-
-  /** Returns whether a history entry records an operation that has not completed. */
-  public static boolean isPending(Element entry) {
-    return "-1".equals(entry.get("op-status"));
-  }
-
-  /** Returns whether a history entry records the success of the given task. */
-  public static boolean hasSucceeded(Element entry, Task task) {
-    return task.toString().equals(entry.get("operation"))
-        && entry.get("transition-magic", "").startsWith("0:0;");
-  }
-
-  /** Marks the entries that precede the last failure of a history as {@link #UNCONFIRMED}. */
-  public static void markEntriesBeforeFailure(Element history) {
-    Element failure = history.child("lrm_rsc_op", "id", history.id() + "_last_failure_0");
-    for (Element entry : history.children("lrm_rsc_op")) {
-      if (failure != null && !isPending(entry) && callId(entry) < callId(failure)) {
-        entry.set(UNCONFIRMED, "true");
-      }
-    }
-  }
-
-  /** Returns the call id of a history entry, or 0 if it is missing or invalid. */
-  public static long callId(Element entry) {
-    try {
-      return Long.parseLong(entry.get("call-id", "0").trim());
-    } catch (NumberFormatException e) {
-      return 0; // The scheduler also treats an invalid call ID as missing.
-    }
+  private static long lastCallId(OperationHistory history) {
+    List<HistoryEntry> entries = history == null ? List.of() : history.entries();
+    return entries.stream().mapToLong(HistoryEntry::callId).reduce(0, Math::max);
   }
 
   private static List<String> entryIds(OperationRecord operation) {
@@ -130,15 +94,6 @@ public final class HistoryWriter {
       ids.add(prefix + "last_0");
     }
     return ids;
-  }
-
-  private static Element entry(Element history, String id) {
-    for (Element entry : history.children("lrm_rsc_op")) {
-      if (id.equals(entry.id())) {
-        return entry;
-      }
-    }
-    return history.add(new Element("lrm_rsc_op").set("id", id));
   }
 
   private static void fill(Element entry, OperationRecord operation, long callId) {
@@ -166,7 +121,7 @@ public final class HistoryWriter {
         .set("last-rc-change", at)
         .set("exec-time", Long.toString(ending.execTimeMs()))
         .set("queue-time", "0")
-        .set(UNCONFIRMED, null)
+        .set(HistoryEntry.UNCONFIRMED, null)
         .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, null);
     if (operation.migrationSource() != null) {
       entry.set("migrate_source", operation.migrationSource());

@@ -1,10 +1,10 @@
 package io.rulemaker.controller.status;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
+import io.rulemaker.scheduler.model.AgentName;
 
 /**
  * An executed operation, as recorded in the history (SO-33).
@@ -75,9 +75,10 @@ public record OperationRecord(
   }
 
   /** Creates a non-recurring operation that no action requested, for an existing history. */
-  public static OperationRecord of(Element history, Task task, String node, Ending ending) {
-    Agent agent =
-        new Agent(history.id(), history.get("class"), history.get("provider"), history.get("type"));
+  public static OperationRecord of(
+      OperationHistory history, Task task, String node, Ending ending) {
+    AgentName name = history.agent();
+    Agent agent = new Agent(history.resource(), name.agentClass(), name.provider(), name.type());
     return new OperationRecord(
         agent, task.toString(), 0, ExitCode.OK, node, null, null, null, null, null, ending);
   }

@@ -1,13 +1,14 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -18,10 +19,10 @@ import java.util.Set;
 public final class StatusDocument {
   private final Element cib;
   private final Element status;
-  private final Map<String, Element> stateByName = new HashMap<>();
-  private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
+  private final Map<String, NodeState> stateByName = new HashMap<>();
+  private final Map<NodeState, Map<String, List<OperationHistory>>> histories = new HashMap<>();
   private final Map<String, String> nodeIdByName = new HashMap<>();
-  private final Set<Element> accessed = new LinkedHashSet<>();
+  private final Set<NodeState> accessed = new LinkedHashSet<>();
   private final Set<String> removed = new LinkedHashSet<>();
 
   /** The ids of the histories in which a live migration was recorded; null until first needed. */
@@ -31,9 +32,9 @@ public final class StatusDocument {
   public StatusDocument(Element cib) {
     this.cib = cib;
     this.status = cib.getOrCreateChild("status");
-    for (Element state : status.children("node_state")) {
-      if (state.has("uname")) {
-        stateByName.putIfAbsent(state.get("uname"), state);
+    for (NodeState state : NodeState.all(cib)) {
+      if (!state.name().isEmpty()) {
+        stateByName.putIfAbsent(state.name(), state);
       }
     }
     configurationReplaced();
@@ -53,33 +54,9 @@ public final class StatusDocument {
     }
   }
 
-  /** Returns the node states of a CIB; none if it has no status section. */
-  public static List<Element> statesOf(Element cib) {
-    Element status = cib.child("status");
-    return status == null ? List.of() : status.children("node_state");
-  }
-
-  /** Returns a node's state from a CIB, if it has one. */
-  public static Optional<Element> stateOf(Element cib, String node) {
-    return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
-  }
-
-  /** Returns whether a member or an executor was lost, and is not confirmed down. */
-  public static boolean isLost(Element nodeState) {
-    return "down".equals(nodeState.get("join")) && "member".equals(nodeState.get("expected"));
-  }
-
-  /** Returns the resource histories in a node's state. */
-  public static List<Element> historiesOf(Element nodeState) {
-    return nodeState.children("lrm").stream()
-        .flatMap(lrm -> lrm.children("lrm_resources").stream())
-        .flatMap(resources -> resources.children("lrm_resource").stream())
-        .toList();
-  }
-
   /** Returns the node states that were accessed, and possibly modified, since the last call. */
-  public Set<Element> drainAccessedStates() {
-    Set<Element> drained = new LinkedHashSet<>(accessed);
+  public Set<NodeState> drainAccessedStates() {
+    Set<NodeState> drained = new LinkedHashSet<>(accessed);
     accessed.clear();
     return drained;
   }
@@ -88,35 +65,31 @@ public final class StatusDocument {
    * Returns a node's state (SO-33 step 1). Looks it up by name, then by id, and creates it if there
    * is no match. A state found by id is renamed.
    */
-  public Element nodeState(String name, String id) {
-    Element state = findOrCreateState(name, id);
+  public NodeState nodeState(String name, String id) {
+    NodeState state = findOrCreateState(name, id);
     accessed.add(state);
     return state;
   }
 
-  private Element findOrCreateState(String name, String id) {
-    Element state = stateByName.get(name);
+  private NodeState findOrCreateState(String name, String id) {
+    NodeState state = stateByName.get(name);
     if (state != null) {
       return state;
     }
-    for (Element candidate : status.children("node_state")) {
-      if (id.equals(candidate.id()) && !belongsToOtherNode(candidate)) {
-        if (stateByName.remove(candidate.get("uname"), candidate)) {
-          removed.add(candidate.get("uname"));
+    for (NodeState candidate : NodeState.all(cib)) {
+      // The state of another configured node cannot be renamed.
+      if (id.equals(candidate.id()) && !nodeIdByName.containsKey(candidate.name())) {
+        if (stateByName.remove(candidate.name(), candidate)) {
+          removed.add(candidate.name());
         }
-        candidate.set("uname", name);
+        candidate.xml().set("uname", name);
         stateByName.put(name, candidate);
         return candidate;
       }
     }
-    state = status.add(new Element("node_state").set("id", id).set("uname", name));
+    state = new NodeState(status.add(NodeState.TAG, id).set("uname", name));
     stateByName.put(name, state);
     return state;
-  }
-
-  /** Returns whether a node state belongs to a configured node and therefore cannot be renamed. */
-  private boolean belongsToOtherNode(Element state) {
-    return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
   }
 
   /** Returns the names of the nodes whose state has been removed or renamed since the last call. */
@@ -127,12 +100,12 @@ public final class StatusDocument {
   }
 
   /** Returns a node's state, creating it if necessary, without modifying the configuration. */
-  public Element nodeState(String name) {
+  public NodeState nodeState(String name) {
     return nodeState(name, idOf(name));
   }
 
   /** Returns a node's state, or null if there is none. */
-  public Element find(String name) {
+  public NodeState find(String name) {
     return stateByName.get(name);
   }
 
@@ -143,12 +116,12 @@ public final class StatusDocument {
 
   private String idOf(String name) {
     String configured = nodeIdByName.get(name);
-    Element state = stateByName.get(name);
+    NodeState state = stateByName.get(name);
     return configured != null ? configured : state != null ? state.id() : name;
   }
 
   /** Returns a node's state, and adds the node to the configuration if it is missing there. */
-  public Element resolveNodeState(String name) {
+  public NodeState resolveNodeState(String name) {
     String id = idOf(name);
     if (!nodeIdByName.containsKey(name)) {
       cib.getOrCreateChild("configuration")
@@ -160,22 +133,20 @@ public final class StatusDocument {
   }
 
   /** Returns all histories with the given resource id on a node. */
-  public List<Element> histories(Element nodeState, String resource) {
-    return histories
-        .computeIfAbsent(nodeState, StatusDocument::indexHistories)
-        .getOrDefault(resource, List.of());
+  public List<OperationHistory> histories(NodeState nodeState, String resource) {
+    return index(nodeState).getOrDefault(resource, List.of());
   }
 
   /** Returns the operations in all histories with the given resource id on a node. */
-  public List<Element> operations(Element nodeState, String resource) {
+  public List<HistoryEntry> operations(NodeState nodeState, String resource) {
     return histories(nodeState, resource).stream()
-        .flatMap(history -> history.children("lrm_rsc_op").stream())
+        .flatMap(history -> history.entries().stream())
         .toList();
   }
 
   /** Returns the operations of a resource on all nodes. The caller must not modify them. */
-  public List<Element> operationsOnAllNodes(String resource) {
-    return status.children("node_state").stream()
+  public List<HistoryEntry> operationsOnAllNodes(String resource) {
+    return NodeState.all(cib).stream()
         .flatMap(state -> operations(state, resource).stream())
         .toList();
   }
@@ -187,77 +158,92 @@ public final class StatusDocument {
   public boolean mayHaveMigrated(String resource) {
     if (migrated == null) {
       migrated = new HashSet<>();
-      status.children("node_state").forEach(this::findMigrations);
+      NodeState.all(cib).forEach(this::findMigrations);
     }
     return migrated.contains(resource);
   }
 
-  private void findMigrations(Element nodeState) {
-    for (Element history : historiesOf(nodeState)) {
-      if (history.children().stream().anyMatch(entry -> entry.has("migrate_target"))) {
+  private void findMigrations(NodeState nodeState) {
+    for (OperationHistory history : nodeState.histories()) {
+      if (history.xml().children().stream().anyMatch(entry -> entry.has("migrate_target"))) {
         migrationRecorded(history);
       }
     }
   }
 
-  void migrationRecorded(Element history) {
+  void migrationRecorded(OperationHistory history) {
     if (migrated != null) {
-      migrated.add(history.id());
+      migrated.add(history.resource());
     }
   }
 
-  private static Map<String, List<Element>> indexHistories(Element nodeState) {
-    Map<String, List<Element>> index = new HashMap<>();
-    for (Element history : historiesOf(nodeState)) {
-      index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
+  private Map<String, List<OperationHistory>> index(NodeState nodeState) {
+    Map<String, List<OperationHistory>> index = histories.get(nodeState);
+    if (index == null) {
+      index = new HashMap<>();
+      histories.put(nodeState, index);
+      for (OperationHistory history : nodeState.histories()) {
+        index.computeIfAbsent(history.resource(), r -> new ArrayList<>(1)).add(history);
+      }
     }
     return index;
   }
 
-  Element addHistory(Element nodeState, Element history) {
-    Map<String, List<Element>> index =
-        histories.computeIfAbsent(nodeState, StatusDocument::indexHistories);
-    getOrCreate(nodeState, "lrm", nodeState.id()).getOrCreateChild("lrm_resources").add(history);
-    index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
-    return history;
+  void addHistory(NodeState nodeState, OperationHistory history) {
+    index(nodeState).computeIfAbsent(history.resource(), r -> new ArrayList<>(1)).add(history);
+    nodeState.addHistory(history.xml());
   }
 
-  public void removeResourceHistory(Element nodeState, String resource) {
-    histories(nodeState, resource).forEach(Element::detach);
-    histories.get(nodeState).remove(resource);
+  /** Removes the shutdown lock of a resource. */
+  public void unlock(NodeState nodeState, String resource) {
+    histories(nodeState, resource).forEach(OperationHistory::unlock);
+  }
+
+  /** Restores the lock of a history that has been discarded or replaced. */
+  public void restoreLock(NodeState nodeState, OperationHistory locked) {
+    List<OperationHistory> now = histories(nodeState, locked.resource());
+    if (now.isEmpty()) {
+      addHistory(nodeState, new OperationHistory(locked.xml().copyWithoutChildren()));
+    } else if (now.get(0).entries().stream()
+        .allMatch(it -> it.exitCode() == ExitCode.NOT_RUNNING)) {
+      now.get(0).copyLock(locked);
+    }
+  }
+
+  public void removeResourceHistory(NodeState nodeState, String resource) {
+    histories(nodeState, resource).forEach(history -> history.xml().detach());
+    index(nodeState).remove(resource);
   }
 
   /**
    * Removes a resource's operations on a node so that it is probed again. Keeps the empty {@code
    * lrm_resource} element.
    */
-  public void clearOperationHistory(Element nodeState, String resource) {
-    for (Element history : histories(nodeState, resource)) {
-      List.copyOf(history.children()).forEach(Element::detach);
-    }
-    LockedHistories.unlock(this, nodeState, resource);
+  public void clearOperationHistory(NodeState nodeState, String resource) {
+    operations(nodeState, resource).forEach(HistoryEntry::remove);
+    unlock(nodeState, resource);
   }
 
   /** Returns all node states in CIB order. */
-  public List<Element> nodeStates() {
-    List<Element> states = status.children("node_state");
+  public List<NodeState> nodeStates() {
+    List<NodeState> states = NodeState.all(cib);
     accessed.addAll(states);
     return states;
   }
 
   /** Removes a node's history and transient attributes, which do not survive a reboot. */
-  public void forget(Element nodeState) {
+  public void forget(NodeState nodeState) {
     for (String tag : List.of("lrm", "transient_attributes")) {
-      nodeState.children(tag).forEach(Element::detach);
+      nodeState.xml().children(tag).forEach(Element::detach);
     }
     histories.remove(nodeState);
   }
 
   /** Removes the whole state of a node, as if it had never been seen. */
   public void drop(String node) {
-    Element state = stateByName.remove(node);
+    NodeState state = stateByName.remove(node);
     if (state != null) {
-      state.detach();
+      state.xml().detach();
       histories.remove(state);
       accessed.remove(state);
       removed.add(node);
@@ -265,77 +251,14 @@ public final class StatusDocument {
   }
 
   /** Copies history and transient attributes from another copy of a node's state. */
-  public void restoreHistory(Element nodeState, Element other) {
+  public void restoreHistory(NodeState nodeState, NodeState other) {
     for (String tag : List.of("transient_attributes", "lrm")) {
-      other.children(tag).forEach(part -> nodeState.add(part.copy()));
+      other.xml().children(tag).forEach(part -> nodeState.xml().add(part.copy()));
     }
     // The other copy may be from before the node was assigned its ID.
-    nodeState.children("lrm").forEach(lrm -> lrm.set("id", nodeState.id()));
+    nodeState.setId(nodeState.id());
     histories.remove(nodeState);
     findMigrations(nodeState);
-  }
-
-  /** Returns the value of a transient attribute, or null if it is unset. */
-  public static String transientAttribute(Element nodeState, String name) {
-    return transientAttribute(nodeState, attributeBlockName(false), name);
-  }
-
-  /** Returns an attribute's value, or null if unset; see {@link #attributeBlockName} for blocks. */
-  public static String transientAttribute(Element nodeState, String block, String name) {
-    Element found = findAttribute(nodeState, block, name);
-    return found == null ? null : found.get("value");
-  }
-
-  /** Sets a transient attribute; a null value removes it. */
-  public static void setTransientAttribute(Element nodeState, String name, String value) {
-    setTransientAttribute(nodeState, attributeBlockName(false), name, value);
-  }
-
-  /**
-   * Returns the tag of the block that holds private or regular transient attributes. The scheduler
-   * does not read private attributes.
-   */
-  public static String attributeBlockName(boolean forAgents) {
-    return forAgents ? "private_attributes" : "instance_attributes";
-  }
-
-  /** Sets an attribute in the block named by {@link #attributeBlockName}; null removes it. */
-  public static void setTransientAttribute(
-      Element nodeState, String block, String name, String value) {
-    setTransientAttribute(nodeState, block, null, name, value);
-  }
-
-  /** Sets an attribute. A new one is stored in the set with the given ID, unless that is null. */
-  public static void setTransientAttribute(
-      Element nodeState, String block, String setId, String name, String value) {
-    Element found = findAttribute(nodeState, block, name);
-    if (value == null) {
-      if (found != null) {
-        found.detach();
-      }
-      return;
-    }
-    if (found == null) {
-      Element attributes = getOrCreate(nodeState, "transient_attributes", nodeState.id());
-      String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
-      String id = setId != null ? setId : prefix + nodeState.id();
-      Element set = attributes.child(block, "id", id);
-      if (set == null) {
-        set = attributes.add(block, id);
-      }
-      found = set.add(new Element("nvpair").set("id", set.id() + "-" + name).set("name", name));
-    }
-    found.set("value", value);
-  }
-
-  private static Element findAttribute(Element nodeState, String block, String name) {
-    Element attributes = nodeState.child("transient_attributes");
-    return attributes == null ? null : attributes.pair(block, name);
-  }
-
-  private static Element getOrCreate(Element parent, String tag, String id) {
-    Element child = parent.child(tag);
-    return child != null ? child : parent.add(new Element(tag).set("id", id));
   }
 
   /** Returns a ticket's state, creating it if necessary. */
@@ -345,12 +268,26 @@ public final class StatusDocument {
 
   /** Returns a ticket's state in a {@code status} element, creating it if necessary. */
   public static Element ticketState(Element status, String ticket) {
-    Element tickets = status.getOrCreateChild("tickets");
-    for (Element state : tickets.children("ticket_state")) {
-      if (ticket.equals(state.id())) {
-        return state;
-      }
-    }
-    return tickets.add(new Element("ticket_state").set("id", ticket));
+    return status.getOrCreateChild("tickets").getOrCreateChild("ticket_state", ticket);
+  }
+
+  /** Removes the parameter digests, which could be used to confirm a guessed password. */
+  public static void removeDigests(Element status) {
+    status.walk(
+        element -> {
+          element.set("op-digest", null).set("op-restart-digest", null);
+          element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
+        });
+  }
+
+  /** Removes the output of agents, and all parameter digests. */
+  public static void removeDetails(Element status) {
+    status.walk(element -> element.set("exit-reason", null).set("op-secure-digest", null));
+    removeDigests(status);
+  }
+
+  /** Returns the element whose ACL applies to a node's state, which may not exist yet. */
+  public static Element scopeOf(Element status, String node) {
+    return Objects.requireNonNullElse(status.child(NodeState.TAG, "uname", node), status);
   }
 }

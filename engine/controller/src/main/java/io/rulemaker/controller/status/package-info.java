@@ -1,2 +1,5 @@
-/** Writes operation histories and fail counts to the status section of a CIB. */
+/**
+ * Reads and writes the status section of a CIB. No other package of the controller and membership
+ * modules knows the XML of node states and operation histories.
+ */
 package io.rulemaker.controller.status;

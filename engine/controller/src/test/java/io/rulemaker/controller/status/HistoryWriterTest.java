@@ -17,7 +17,7 @@ class HistoryWriterTest {
 
   private final Element cib = new Element("cib");
   private final StatusDocument document = new StatusDocument(cib);
-  private final Element state = document.nodeState("n1", "1");
+  private final NodeState state = document.nodeState("n1", "1");
   private final HistoryWriter writer = new HistoryWriter(document);
 
   @Test
@@ -59,7 +59,7 @@ class HistoryWriterTest {
 
   @Test
   void writesToFirstOfTwoHistoriesWithSameResourceId() {
-    Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
+    Element resources = state.xml().getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {
       resources
           .add(new Element("lrm_resource").set("id", "db"))
@@ -77,18 +77,18 @@ class HistoryWriterTest {
         writer.record(state, "db", operation(new Agent("db", "ocf", null, "x"), "start", 0, 0)));
     assertFalse(
         writer.record(state, "db", operation(new Agent("db", "mine", null, "x"), "start", 0, 0)));
-    assertNull(state.child("lrm"));
+    assertNull(state.xml().child("lrm"));
   }
 
   @Test
   void reusesUnnamedNodeStateWithMatchingId() {
     Element unnamed = cib.child("status").add(new Element("node_state").set("id", "2"));
-    assertEquals(unnamed, new StatusDocument(cib).nodeState("n2", "2"));
+    assertEquals(unnamed, new StatusDocument(cib).nodeState("n2", "2").xml());
     assertEquals("n2", unnamed.get("uname"));
   }
 
   private List<Element> histories() {
-    return state.child("lrm").child("lrm_resources").children();
+    return state.xml().child("lrm").child("lrm_resources").children();
   }
 
   private static OperationRecord operation(

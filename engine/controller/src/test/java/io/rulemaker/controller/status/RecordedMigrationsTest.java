@@ -27,7 +27,7 @@ class RecordedMigrationsTest {
     assertTrue(status.mayHaveMigrated("vm1"));
     assertFalse(status.mayHaveMigrated("vm2"));
 
-    status.restoreHistory(status.nodeState("n2"), stateWithMigration("vm2"));
+    status.restoreHistory(status.nodeState("n2"), new NodeState(stateWithMigration("vm2")));
 
     assertTrue(status.mayHaveMigrated("vm2"));
   }
@@ -39,7 +39,7 @@ class RecordedMigrationsTest {
     StatusDocument status = new StatusDocument(cib);
     assertTrue(status.mayHaveMigrated("vm1"));
 
-    status.removeResourceHistory(state, "vm1");
+    status.removeResourceHistory(new NodeState(state), "vm1");
     status.configurationReplaced();
 
     assertFalse(status.mayHaveMigrated("vm1"));

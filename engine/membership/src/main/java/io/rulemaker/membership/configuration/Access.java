@@ -7,11 +7,11 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.acl.AccessControl;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,9 +20,6 @@ import java.util.Optional;
  */
 public final class Access {
   private static final String ACL_HINT = "; see the acls section of the configuration";
-
-  /** The attributes that hold digests of parameters, including hidden ones. */
-  private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   /**
    * The size limit for a node's attributes, or for all tickets. Users cannot add entries beyond it.
@@ -47,9 +44,8 @@ public final class Access {
     this.cib = active.copy();
     ConsoleSettings.removeFrom(cib.child("configuration"));
     // Drop the operation histories, which are large and not needed for the permission check.
-    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      state.removeChildren(child -> child.is("lrm"));
-    }
+    cib.getOrCreateChild("status");
+    NodeState.all(cib).forEach(NodeState::removeHistories);
     try {
       SchemaUpgrade.upgrade(cib, notice -> {});
     } catch (CibException e) {
@@ -135,15 +131,6 @@ public final class Access {
     return configuration;
   }
 
-  /** Removes the parameter digests, which could be used to confirm a guessed password. */
-  public static void removeDigests(Element status) {
-    status.walk(
-        element -> {
-          DIGESTS.forEach(digest -> element.set(digest, null));
-          element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
-        });
-  }
-
   /** Returns the part of the CIB that a command changes; empty if no ACL can permit the command. */
   private Optional<Element> targetOf(Command command) {
     Element status = cib.getOrCreateChild("status");
@@ -155,7 +142,8 @@ public final class Access {
         return targetOf(status, event);
       }
       if (submitted.event() instanceof Event.HistoryCleared event) {
-        return Optional.of(event.node() == null ? status : state(status, event.node()));
+        return Optional.of(
+            event.node() == null ? status : StatusDocument.scopeOf(status, event.node()));
       }
       if (submitted.event() instanceof Event.TicketChanged) {
         return Optional.of(status.child("tickets") == null ? status : status.child("tickets"));
@@ -171,10 +159,6 @@ public final class Access {
   private static Optional<Element> targetOf(Element status, Event.AttributeChanged event) {
     return AccessControl.isCommandAttribute(event.name())
         ? Optional.empty()
-        : Optional.of(state(status, event.node()));
-  }
-
-  private static Element state(Element status, String node) {
-    return StatusDocument.stateOf(status.parent(), node).orElse(status);
+        : Optional.of(StatusDocument.scopeOf(status, event.node()));
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.configuration;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -25,9 +26,8 @@ public final class ExecutorAccess {
           "tags",
           "acls");
 
-  /** The attributes with container command lines, agent output, or a digest of parameters. */
-  private static final List<String> HIDDEN =
-      List.of("options", "run-command", "exit-reason", "op-secure-digest");
+  /** The attributes with container command lines. */
+  private static final List<String> HIDDEN = List.of("options", "run-command");
 
   private ExecutorAccess() {}
 
@@ -66,7 +66,7 @@ public final class ExecutorAccess {
       }
     }
     cib.walk(each -> HIDDEN.forEach(attribute -> each.set(attribute, null)));
-    Access.removeDigests(cib.getOrCreateChild("status"));
+    StatusDocument.removeDetails(cib.getOrCreateChild("status"));
     return state.with(cib, List.of()).withoutDetails();
   }
 }

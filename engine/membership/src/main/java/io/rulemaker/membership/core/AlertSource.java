@@ -6,6 +6,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.AlertEvent;
 import io.rulemaker.controller.port.AlertEvent.Kind;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.status.StatusReplica;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -131,11 +133,7 @@ public final class AlertSource {
 
   private static Map<String, String> values(Element attributes) {
     Map<String, String> values = new LinkedHashMap<>();
-    if (attributes != null) {
-      for (Element set : attributes.children("instance_attributes")) {
-        set.children("nvpair").forEach(pair -> values.put(pair.get("name"), pair.get("value", "")));
-      }
-    }
+    NodeState.attributesIn(attributes).forEach(each -> values.put(each.name(), each.value()));
     return values;
   }
 
@@ -143,7 +141,7 @@ public final class AlertSource {
     StatusReplica.NodeEntry known = replica.node(node);
     Map<String, String> variables = new HashMap<>(details);
     variables.put("node", node);
-    variables.put("nodeid", known == null ? "" : known.head().get("id", ""));
+    variables.put("nodeid", known == null ? "" : Objects.toString(known.membership().id(), ""));
     out.add(new MemberOutput.Alert(new AlertEvent(kind, self.wallMs(), variables)));
   }
 }

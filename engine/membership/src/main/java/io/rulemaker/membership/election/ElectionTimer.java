@@ -1,6 +1,5 @@
 package io.rulemaker.membership.election;
 
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
@@ -138,9 +137,7 @@ public final class ElectionTimer {
 
   private boolean isShuttingDown(String node) {
     StatusReplica.NodeEntry entry = replica.node(node);
-    return entry != null
-        && StatusDocument.transientAttribute(StatusReplica.stateOf(entry.copy()), "shutdown")
-            != null;
+    return entry != null && entry.copy().toState().attribute("shutdown") != null;
   }
 
   /** Records that this member has stopped leading or following, which may be a failed election. */

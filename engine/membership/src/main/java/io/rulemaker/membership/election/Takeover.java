@@ -6,7 +6,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.port.MemberDocument;
-import io.rulemaker.controller.status.LockedHistories;
+import io.rulemaker.controller.status.NodeState.Phase;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
@@ -21,7 +21,6 @@ import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.status.EventReplica;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -166,8 +165,8 @@ public final class Takeover {
         (name, copy) -> {
           if (quorum.mayHaveGainedQuorumAlone(name, newest.term())) {
             lost.add(name); // The status predates its return, and may still show it as down.
-          } else if (List.of("member", "pending").contains(copy.head().get("join", ""))) {
-            ("down".equals(copy.head().get("expected")) ? left : lost).add(name);
+          } else if (copy.membership().hasJoined() || copy.membership().join() == Phase.PENDING) {
+            (copy.membership().isExpectedDown() ? left : lost).add(name);
           }
         });
     findRegisteredNodes();
@@ -181,7 +180,7 @@ public final class Takeover {
     }
     // The node is an executor or a removed member. A removed member can appear in the status of a
     // minority that did not know of the removal.
-    boolean removedMember = !ExecutorNodes.isExecutor(copy.head());
+    boolean removedMember = !copy.membership().isExecutor();
     return source == newestQuorate && !(removedMember && irrelevant);
   }
 
@@ -216,8 +215,8 @@ public final class Takeover {
     Set<String> names = new HashSet<>(lost);
     absent.forEach(
         (name, copy) -> {
-          if ((view.isMember(name) || ExecutorNodes.isExecutor(copy.head()))
-              && "member".equals(copy.head().get("expected"))) {
+          if ((view.isMember(name) || copy.membership().isExecutor())
+              && copy.membership().isExpectedUp()) {
             names.add(name);
           }
         });
@@ -276,14 +275,13 @@ public final class Takeover {
     cib.children("status").forEach(Element::detach);
     StatusReplica.applyRoot(newest.root(), cib).writeTo(cib);
     Element status = cib.add(new Element("status"));
-    absent.values().forEach(copy -> status.add(StatusReplica.stateOf(copy)));
+    absent.values().forEach(copy -> StatusReplica.addNode(status, copy));
     for (NodeSnapshot copy : newestQuorate.nodes()) {
       // A member that returns from a graceful shutdown has no status of its own.
-      if (follows(copy.name()) && "down".equals(copy.head().get("join"))) {
-        Element state = StatusReplica.stateOf(copy);
-        if (!LockedHistories.of(state).isEmpty()) {
-          status.add(state);
-        }
+      if (follows(copy.name())
+          && copy.membership().join() == Phase.DOWN
+          && copy.toState().holdsShutdownLocks()) {
+        StatusReplica.addNode(status, copy);
       }
     }
     if (newest.tickets() != null) {

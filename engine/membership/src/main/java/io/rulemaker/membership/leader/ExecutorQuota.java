@@ -7,7 +7,7 @@ import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage.LeaveRequest;
 import io.rulemaker.membership.MemberMessage.RegisterExecutor;
@@ -43,7 +43,7 @@ final class ExecutorQuota {
   /** The last measurement, because the state does not change within a batch of reports. */
   private Measurement last;
 
-  private record Measurement(Element state, int revision, boolean full) {}
+  private record Measurement(NodeState state, int revision, boolean full) {}
 
   ExecutorQuota(LeaderController control) {
     this.control = control;
@@ -90,18 +90,15 @@ final class ExecutorQuota {
 
   /** Returns whether a result, such as that of a failed monitor, replaces an earlier one. */
   private boolean isRecorded(String executor, OperationRequest request) {
-    return StatusDocument.stateOf(control.cib(), executor).stream()
-        .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .filter(history -> request.resource().equals(history.get("id")))
-        .flatMap(history -> history.children().stream())
-        .anyMatch(entry -> request.key().equals(entry.get("id")));
+    return NodeState.of(control.cib(), executor)
+        .operations(request.resource())
+        .anyMatch(entry -> request.key().equals(entry.id()));
   }
 
   private boolean isFull(String executor) {
-    Element state = StatusDocument.stateOf(control.cib(), executor).orElse(null);
-    if (state != null
-        && (last == null || last.state() != state || last.revision() != state.revision())) {
-      long excess = sizeOf(state) - STATE_SIZE;
+    NodeState state = NodeState.of(control.cib(), executor);
+    if (last == null || !last.state().equals(state) || last.revision() != state.revision()) {
+      long excess = state.size() - STATE_SIZE;
       boolean full = excess > 0 && excess / STATE_SIZE_PER_RESOURCE >= resourceCount(control.cib());
       last = new Measurement(state, state.revision(), full);
       if (!full) {
@@ -113,18 +110,7 @@ final class ExecutorQuota {
             () -> reported.contains(executor) && isFull(executor));
       }
     }
-    return state != null && last.full();
-  }
-
-  private static long sizeOf(Element element) {
-    long size = 0;
-    for (int i = 0; i < element.attributeCount(); i++) {
-      size += element.attributeName(i).length() + element.attributeValue(i).length();
-    }
-    for (Element child : element.children()) {
-      size += sizeOf(child);
-    }
-    return size;
+    return last.full();
   }
 
   /**
@@ -139,18 +125,14 @@ final class ExecutorQuota {
     if (change == null || change.value() == null) {
       return Optional.empty();
     }
-    List<Element> pairs =
-        StatusDocument.stateOf(cib, change.node())
-            .map(state -> state.child("transient_attributes"))
-            .map(all -> all.descendants("nvpair"))
-            .orElse(List.of());
+
     long size = sizeOf(change);
     long total = size + pending.stream().mapToLong(ExecutorQuota::sizeOf).sum();
-    for (Element pair : pairs) {
+    for (NodeState.Attribute pair : NodeState.of(cib, change.node()).allAttributes()) {
 
-      if (!change.name().equals(pair.get("name"))) {
-        total += sizeOf(pair.get("id", ""), pair.get("value"));
-      } else if (pair.get("value", "").length() >= change.value().length()) {
+      if (!change.name().equals(pair.name())) {
+        total += sizeOf(pair.id(), pair.value());
+      } else if (pair.value().length() >= change.value().length()) {
         return Optional.empty();
       }
     }

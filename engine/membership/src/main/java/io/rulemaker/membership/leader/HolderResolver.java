@@ -13,8 +13,8 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -125,7 +125,7 @@ final class HolderResolver {
     return request.is(Task.START)
         && hold != null
         && hold.state() == Hold.State.CONFIRMED
-        && history(request.node(), request.resource()).allMatch(HistoryWriter::isPending);
+        && history(request.node(), request.resource()).allMatch(HistoryEntry::isPending);
   }
 
   /** Allows another attempt for every holder. Returns false for any other timer. */
@@ -216,9 +216,7 @@ final class HolderResolver {
   private boolean isRejoining(Holder holder) {
     return holder.contact() == Contact.LEFT
         && guard.contact(holder.node()) == Contact.ADMITTED
-        && StatusDocument.stateOf(control.cib(), holder.node())
-            .filter(state -> "member".equals(state.get("join")))
-            .isEmpty();
+        && !NodeState.of(control.cib(), holder.node()).hasJoined();
   }
 
   /**
@@ -299,11 +297,8 @@ final class HolderResolver {
     return history(node, instance).findAny().isPresent();
   }
 
-  private Stream<Element> history(String node, String instance) {
-    return StatusDocument.stateOf(control.cib(), node).stream()
-        .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .filter(history -> instance.equals(history.id()))
-        .flatMap(history -> history.children("lrm_rsc_op").stream());
+  private Stream<HistoryEntry> history(String node, String instance) {
+    return NodeState.of(control.cib(), node).operations(instance);
   }
 
   private void probeOverlooked() {

@@ -12,7 +12,6 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.List;
 
 /**
@@ -58,7 +57,7 @@ record JoinEvaluation(
                   || Takeover.isIrrelevant(
                       quorum, disk.durable().cib(), state.status(), copy.name()));
       // An executor's status is verified when it registers.
-      if (absent && !irrelevant && !ExecutorNodes.isExecutor(copy.head()) && isMoreReliable(copy)) {
+      if (absent && !irrelevant && !copy.membership().isExecutor() && isMoreReliable(copy)) {
         return true;
       }
     }

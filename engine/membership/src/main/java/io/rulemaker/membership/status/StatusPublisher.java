@@ -1,7 +1,7 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberMessage.EventChanges;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -106,9 +106,9 @@ public final class StatusPublisher {
   public StatusSnapshot begin(Element cib, StatusSnapshot before, boolean settled) {
     replica.beginTerm(term, before);
     trackers.clear();
-    List<Element> states = StatusDocument.statesOf(cib);
+    List<NodeState> states = NodeState.all(cib);
     List<String> removed = new ArrayList<>(replica.nodeNames());
-    states.forEach(state -> removed.remove(state.get("uname")));
+    states.forEach(state -> removed.remove(state.name()));
     recordPublished(compare(cib, states, removed, settled));
     return replica.copy();
   }
@@ -130,7 +130,7 @@ public final class StatusPublisher {
    * @param removed the nodes whose state was removed
    */
   public StatusUpdate changes(
-      Element cib, Collection<Element> modified, List<String> removed, boolean settled) {
+      Element cib, Collection<NodeState> modified, List<String> removed, boolean settled) {
     StatusUpdate update = compare(cib, modified, removed, settled);
     boolean unchanged =
         update.nodes().isEmpty()
@@ -151,7 +151,7 @@ public final class StatusPublisher {
   }
 
   private StatusUpdate compare(
-      Element cib, Collection<Element> modified, List<String> removed, boolean settled) {
+      Element cib, Collection<NodeState> modified, List<String> removed, boolean settled) {
     Element rootNow = new Element("root").set(StatusReplica.STOPS, stops.get());
     ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
     List<NodeChange> nodes = modified.stream().map(this::compare).filter(Objects::nonNull).toList();
@@ -181,24 +181,24 @@ public final class StatusPublisher {
     return replica.events().changesTo(history.children());
   }
 
-  private NodeChange compare(Element state) {
-    if (!state.has("uname")) {
+  private NodeChange compare(NodeState state) {
+    if (state.name().isEmpty()) {
       return null;
     }
-    NodeEntry known = replica.node(state.get("uname"));
-    Element head = state.copyWithoutChildren();
-    Element attributes = state.child("transient_attributes");
+    NodeEntry known = replica.node(state.name());
+    Element head = state.xml().copyWithoutChildren();
+    Element attributes = state.attributesElement();
     HistoryTracker.Changes histories =
         trackers
-            .computeIfAbsent(state.get("uname"), name -> new HistoryTracker())
+            .computeIfAbsent(state.name(), name -> new HistoryTracker())
             .compare(
-                StatusDocument.historiesOf(state), known == null ? Map.of() : known.histories());
+                state.historyElements().toList(), known == null ? Map.of() : known.histories());
     boolean sameHead = known != null && same(known.head(), head);
     boolean sameAttributes = known != null && same(known.attributes(), attributes);
     if (sameHead && sameAttributes && histories.isEmpty()) {
       return null;
     }
-    boolean confirmed = known == null || becameConfirmed(known.head(), head);
+    boolean confirmed = known == null || becameConfirmed(known.membership(), state);
     return new NodeChange(
         head,
         attributes == null ? null : attributes.copy(),
@@ -213,10 +213,9 @@ public final class StatusPublisher {
    * recently confirmed copy of a node's status. Becoming unreachable is not a confirmation, because
    * the node's state is then unknown.
    */
-  private static boolean becameConfirmed(Element before, Element now) {
-    boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));
-    boolean down = "down".equals(now.get("expected")) && !"down".equals(before.get("expected"));
-    return member || down;
+  private static boolean becameConfirmed(NodeState before, NodeState now) {
+    return (now.hasJoined() && !before.hasJoined())
+        || (now.isExpectedDown() && !before.isExpectedDown());
   }
 
   static boolean same(Element left, Element right) {

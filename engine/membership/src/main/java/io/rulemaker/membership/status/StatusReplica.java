@@ -2,6 +2,7 @@ package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.FullStatus;
 import io.rulemaker.membership.MemberMessage.NodeChange;
@@ -53,6 +54,10 @@ public final class StatusReplica {
       long confirmedTerm,
       long confirmedNumber) {
 
+    public NodeState membership() {
+      return new NodeState(head);
+    }
+
     public NodeSnapshot copy() {
       return new NodeSnapshot(
           head, attributes, List.copyOf(histories.values()), confirmedTerm, confirmedNumber);
@@ -103,7 +108,7 @@ public final class StatusReplica {
   /** Returns a copy of a node's state; empty if it has none, or is known to be down. */
   public Optional<NodeSnapshot> unlessDown(String name) {
     return Optional.ofNullable(node(name))
-        .filter(known -> "member".equals(known.head().get("expected")))
+        .filter(known -> known.membership().isExpectedUp())
         .map(NodeEntry::copy);
   }
 
@@ -200,7 +205,7 @@ public final class StatusReplica {
   }
 
   private void apply(NodeChange change) {
-    String name = change.head().get("uname");
+    String name = new NodeState(change.head()).name();
     nodeSnapshots.remove(name);
     Map<String, Element> histories =
         nodes.containsKey(name) ? nodes.get(name).histories() : new LinkedHashMap<>();
@@ -249,7 +254,7 @@ public final class StatusReplica {
   public static Element addStatus(Element cib, StatusSnapshot source) {
     applyRoot(source.root(), cib);
     Element status = cib.getOrCreateChild("status");
-    source.nodes().forEach(node -> status.add(stateOf(node)));
+    source.nodes().forEach(node -> addNode(status, node));
     if (source.tickets() != null) {
       status.add(source.tickets().copy());
     }
@@ -270,17 +275,8 @@ public final class StatusReplica {
     return CibVersion.of(cib);
   }
 
-  /** Builds the complete {@code node_state} element of a node. */
-  public static Element stateOf(NodeSnapshot node) {
-    Element state = node.head().copy();
-    if (node.attributes() != null) {
-      state.add(node.attributes().copy());
-    }
-    if (!node.histories().isEmpty()) {
-      Element lrm = state.add(new Element("lrm").set("id", node.head().id()));
-      Element resources = lrm.add(new Element("lrm_resources"));
-      node.histories().forEach(history -> resources.add(history.copy()));
-    }
-    return state;
+  /** Adds a copy of a node's state to a {@code status} element. */
+  public static void addNode(Element status, NodeSnapshot node) {
+    status.add(node.toState().xml());
   }
 }

@@ -3,8 +3,9 @@ package io.rulemaker.membership.status;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event.OperationFinished;
-import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
 import java.util.Collection;
@@ -40,22 +41,15 @@ public final class UndeliveredActions {
 
   /** Returns a node's state without the history of resources that have undelivered operations. */
   public static Element without(NodeSnapshot copy, Predicate<String> known) {
-    Element state = StatusReplica.stateOf(copy);
-    for (Element history : StatusDocument.historiesOf(state)) {
-      List<Element> operations = history.children("lrm_rsc_op");
-      for (Element operation : operations) {
-        if (HistoryWriter.isPending(operation)
-            && !known.test(operation.get("transition-key", ""))) {
-          history.removeChildren(
-              isRecurringMonitor(operation) ? operation::equals : operations::contains);
+    NodeState state = copy.toState();
+    for (OperationHistory history : state.histories()) {
+      for (HistoryEntry entry : history.entries()) {
+        if (entry.isPending() && !known.test(entry.keyText())) {
+          boolean harmless = entry.task() == Task.MONITOR && entry.isRecurring();
+          (harmless ? List.of(entry) : history.entries()).forEach(HistoryEntry::remove);
         }
       }
     }
-    return state;
-  }
-
-  private static boolean isRecurringMonitor(Element operation) {
-    return Task.MONITOR.toString().equals(operation.get("operation"))
-        && !operation.get("interval", "0").equals("0");
+    return state.xml();
   }
 }

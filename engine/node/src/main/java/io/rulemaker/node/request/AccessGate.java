@@ -5,9 +5,9 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.host.HostCommand;
@@ -186,7 +186,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
       return state.with(part, state.notes());
     }
     PolicyRecord.NONE.writeTo(part);
-    Access.removeDigests(status);
+    StatusDocument.removeDigests(status);
     removeHiddenFromRoot(part);
     List<PolicySource> readable = new ArrayList<>(state.policies());
     readable.retainAll(ConfiguredPolicies.of(part));

@@ -9,7 +9,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.SurvivalVerdict;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
@@ -128,14 +128,13 @@ class SurvivalRunnerTest {
   @Test
   void keepsTheVerdictWhenANodeThatIsDownEntersStandby() {
     decide();
-    StatusDocument.setTransientAttribute(
-        StatusDocument.stateOf(cib, "n2").orElseThrow(), "standby", "on");
+    NodeState.of(cib, "n2").setAttribute("standby", "on");
     assertEquals(YES, verdict());
   }
 
   @Test
   void discardsTheVerdictWhenALostNodeHasBeenFenced() {
-    Element lost = StatusDocument.stateOf(cib, "n2").orElseThrow().set("expected", "member");
+    Element lost = NodeState.of(cib, "n2").xml().set("expected", "member");
     next = SurvivalVerdict.no("n2 is waiting to be fenced");
     decide();
     lost.set("expected", "down");

@@ -10,6 +10,7 @@ import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.NearMissSummary;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -266,10 +267,10 @@ class HttpsPagesTest extends HttpsTest {
 
   @Test
   void metricsSumFailCountsOfAllOperations() throws Exception {
-    Element node = new StatusDocument(cluster.cib).nodeState("n1");
-    StatusDocument.setTransientAttribute(node, "fail-count-web#start_0", "1");
-    StatusDocument.setTransientAttribute(node, "fail-count-web#monitor_10000", "2");
-    StatusDocument.setTransientAttribute(node, "fail-count-vip#start_0", "INFINITY");
+    NodeState node = new StatusDocument(cluster.cib).nodeState("n1");
+    node.setAttribute("fail-count-web#start_0", "1");
+    node.setAttribute("fail-count-web#monitor_10000", "2");
+    node.setAttribute("fail-count-vip#start_0", "INFINITY");
 
     String metrics = get("/metrics").body();
 

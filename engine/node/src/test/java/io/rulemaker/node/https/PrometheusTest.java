@@ -49,8 +49,7 @@ class PrometheusTest extends HttpsTest {
   void documentedQueriesWorkInRealPrometheus() throws Exception {
     assumeTrue(Files.isExecutable(PROGRAM), "prometheus is not installed");
     cluster.playLosses();
-    StatusDocument.setTransientAttribute(
-        new StatusDocument(cluster.cib).nodeState("n2"), "fail-count-db#start_0", "1");
+    new StatusDocument(cluster.cib).nodeState("n2").setAttribute("fail-count-db#start_0", "1");
     Process prometheus = start();
     try {
       while (query("rulemaker_quorate").isEmpty()) {

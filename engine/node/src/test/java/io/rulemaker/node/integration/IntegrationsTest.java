@@ -26,7 +26,7 @@ import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -120,8 +120,7 @@ class IntegrationsTest {
         && submitted.event() instanceof AttributeChanged change) {
       assertTrue(change.forAgents(), "the progress attribute must be private");
       Element state = cluster.cib.getOrCreateChild("status").child("node_state");
-      String block = StatusDocument.attributeBlockName(true);
-      StatusDocument.setTransientAttribute(state, block, change.name(), change.value());
+      new NodeState(state).setAttribute(change.name(), change.value(), true, null);
       callback.accept(new Reply.Done(""));
     } else {
       callback.accept(cluster.ask(command));

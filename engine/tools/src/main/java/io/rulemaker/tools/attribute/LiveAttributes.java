@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Increment;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.LiveCluster;
@@ -41,11 +41,10 @@ final class LiveAttributes {
   /** Returns the regular or private values of an attribute, by node. */
   static Map<String, String> values(Element cib, String name, boolean isPrivate) {
     Map<String, String> values = new LinkedHashMap<>();
-    String block = StatusDocument.attributeBlockName(isPrivate);
-    for (Element state : cib.childrenOf("status", "node_state")) {
-      String value = StatusDocument.transientAttribute(state, block, name);
+    for (NodeState state : NodeState.all(cib)) {
+      String value = state.attribute(name, isPrivate);
       if (value != null) {
-        values.put(state.get("uname", state.id()), value);
+        values.put(state.xml().get("uname", state.id()), value);
       }
     }
     return values;

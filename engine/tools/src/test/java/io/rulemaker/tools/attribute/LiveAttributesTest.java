@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.LiveCalls;
@@ -59,8 +59,7 @@ class LiveAttributesTest {
   void attributeStaysPrivateOnceCreated() {
     assertEquals(change("lsn", "7", true), calls.commands("attrd_updater -p -n lsn -U 7"));
     Element state = calls.cluster.cib.child("status").child("node_state");
-    StatusDocument.setTransientAttribute(
-        state, StatusDocument.attributeBlockName(true), "lsn", "7");
+    new NodeState(state).setAttribute("lsn", "7", true, null);
 
     assertEquals(
         "name=\"lsn\" host=\"n1\" value=\"7\"\n", calls.output("attrd_updater -QA -n lsn"));

@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Increment;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.AttributeChanged;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 
 /**
  * Evaluates values such as {@code value++}, which increment a transient attribute (L-26). The
@@ -28,9 +28,6 @@ public final class Attributes {
 
   /** Returns the current value of the attribute that a change refers to, or null if it is unset. */
   public static String currentValue(AttributeChanged change, Element cib) {
-    String block = StatusDocument.attributeBlockName(change.forAgents());
-    return StatusDocument.stateOf(cib, change.node())
-        .map(state -> StatusDocument.transientAttribute(state, block, change.name()))
-        .orElse(null);
+    return NodeState.of(cib, change.node()).attribute(change.name(), change.forAgents());
   }
 }

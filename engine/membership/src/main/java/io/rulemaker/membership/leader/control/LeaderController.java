@@ -8,7 +8,7 @@ import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
@@ -156,10 +156,10 @@ public final class LeaderController {
   /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */
   public Set<String> nodesShuttingDown() {
     Set<String> nodes = new HashSet<>();
-    for (Element state : StatusDocument.statesOf(cib())) {
-      String requested = StatusDocument.transientAttribute(state, "shutdown");
+    for (NodeState state : NodeState.all(cib())) {
+      String requested = state.attribute("shutdown");
       if (requested != null && !requested.equals("0")) {
-        nodes.add(state.get("uname"));
+        nodes.add(state.name());
       }
     }
     return nodes;

@@ -2,14 +2,13 @@ package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event.MembershipChanged;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -88,9 +87,8 @@ public final class AwaitedExecutors {
    * loses that member. If it recorded a lost executor, the next leader would have to fence it.
    */
   private boolean wasMember(String node) {
-    return StatusDocument.stateOf(control.cib(), node)
-        .filter(state -> state.has("join") && !ExecutorNodes.isExecutor(state))
-        .isPresent();
+    NodeState state = NodeState.of(control.cib(), node);
+    return state.join() != NodeState.Phase.UNSEEN && !state.isExecutor();
   }
 
   private List<String> begin() {
@@ -108,7 +106,7 @@ public final class AwaitedExecutors {
   /** Returns whether the previous leader had quorum, and had already lost an executor. */
   private boolean wasLostByQuorum(String node) {
     return Booleans.isTrue(control.cib().get("have-quorum"))
-        && StatusDocument.stateOf(control.cib(), node).filter(StatusDocument::isLost).isPresent();
+        && NodeState.of(control.cib(), node).isLost();
   }
 
   /** Returns the awaited executors that now count as lost. */

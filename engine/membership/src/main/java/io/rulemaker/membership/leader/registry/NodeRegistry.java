@@ -3,7 +3,7 @@ package io.rulemaker.membership.leader.registry;
 import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.Hold;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -112,9 +112,7 @@ public final class NodeRegistry {
   }
 
   private boolean isExpectedDown(String node) {
-    return StatusDocument.stateOf(control.cib(), node)
-        .filter(state -> "down".equals(state.get("expected")))
-        .isPresent();
+    return NodeState.of(control.cib(), node).isExpectedDown();
   }
 
   public RegistrationBarrier barrier() {

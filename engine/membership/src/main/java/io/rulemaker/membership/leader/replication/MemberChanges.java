@@ -5,8 +5,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Members.State;
 import io.rulemaker.controller.Voters;
-import io.rulemaker.controller.status.LockedHistories;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
@@ -190,7 +189,7 @@ public final class MemberChanges {
       return Optional.of(new Event.ShutdownRequested(name));
     }
     if (!term.followers().has(name) && !isStateUncertain(name)) {
-      if (holdsShutdownLocks(name)) {
+      if (NodeState.of(control.cib(), name).holdsShutdownLocks()) {
         return Optional.of(new Event.HistoryCleared(null, name, false));
       }
       String what = "member " + name + " was removed";
@@ -198,11 +197,5 @@ public final class MemberChanges {
           all -> all.all().size() > 1 ? all.without(name) : all, what, reply -> {});
     }
     return Optional.empty();
-  }
-
-  private boolean holdsShutdownLocks(String name) {
-    return StatusDocument.stateOf(control.cib(), name)
-        .filter(state -> !LockedHistories.of(state).isEmpty())
-        .isPresent();
   }
 }
