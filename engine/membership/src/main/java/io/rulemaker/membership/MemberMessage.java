@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -649,6 +650,10 @@ public sealed interface MemberMessage extends Message {
       fencings = Require.all(fencings, "fencings");
       findings = findings == null ? Reply.Findings.NONE : findings;
       events = Require.copyOrEmpty(events, "events");
+    }
+
+    public Optional<NodeSnapshot> node(String name) {
+      return nodes.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /** Returns a copy in which a function has replaced each node. */

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /** The replies to clients. */
 public sealed interface Reply extends Message {
 
+  static Reply invalid(String reason) {
+    return new Refused(Kind.INVALID, reason);
+  }
+
   /** Returns whether this is a rejection for the given reason. */
   default boolean isRefused(Kind kind) {
     return this instanceof Refused refused && refused.kind() == kind;

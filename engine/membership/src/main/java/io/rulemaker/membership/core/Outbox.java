@@ -53,8 +53,7 @@ public final class Outbox {
   public Reply failed(String instance, MemberInput input, Throwable cause) {
     String id = instance.substring(0, Math.min(8, instance.length())) + "-" + ++failures;
     add(new MemberOutput.Failed(id, input.getClass().getSimpleName(), cause));
-    return new Reply.Refused(
-        Reply.Kind.INVALID,
+    return Reply.invalid(
         "internal error, nothing was changed; search this node's log for '" + id + "'");
   }
 

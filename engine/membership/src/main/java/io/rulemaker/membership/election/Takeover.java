@@ -144,10 +144,8 @@ public final class Takeover {
     if (statusTerm <= 0 || best == null) {
       return;
     }
-    Predicate<String> delivered = UndeliveredActions.known(pendingKeys, reports);
-    best.nodes().stream()
-        .filter(copy -> node.equals(copy.name()))
-        .forEach(copy -> histories.add(UndeliveredActions.without(copy, delivered)));
+    best.node(node)
+        .ifPresent(copy -> histories.add(UndeliveredActions.without(copy, pendingKeys, reports)));
     best.acknowledgements().stream()
         .filter(report -> report.node().equals(node) && report.instance().equals(instance))
         .forEach(acknowledgedReports::add);

@@ -23,6 +23,7 @@ import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
@@ -180,13 +181,14 @@ final class ActionDispatcher {
    */
   void releaseRegistered() {
     for (PerformOperation action : registry.barrier().release(this::isListed)) {
-      term.whenLeaseValid(
-          () -> {
-            if (control.controller().isAwaitingResult(action)) {
-              control.restartTimeout(action);
-              send(action);
-            }
-          });
+      term.whenLeaseValid(new LeaderWork.SendAction(action));
+    }
+  }
+
+  void sendIfAwaited(PerformOperation action) {
+    if (control.controller().isAwaitingResult(action)) {
+      control.restartTimeout(action);
+      send(action);
     }
   }
 

@@ -1,78 +1,44 @@
 package io.rulemaker.membership.leader;
 
+import static io.rulemaker.membership.Reply.invalid;
+
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Event.FencingFinished;
-import io.rulemaker.controller.port.FencingRequest;
-import io.rulemaker.controller.port.FencingResult;
-import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.MemberView;
-import io.rulemaker.membership.fencing.FencingCoordinator;
-import io.rulemaker.membership.fencing.PendingFencing;
-import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Executes the commands that clients send to the leader. */
-public final class CommandHandler {
-  private final LocalNode self;
-  private final Term term;
-  private final LeaderController control;
-  private final PolicySelector policies;
-  private final MemberView view;
-  private final NodeRegistry registry;
-  private final Replication replication;
-  private final MemberChanges memberChanges;
-  private final FencingCoordinator fencings;
-  private final ActionDispatcher dispatcher;
-  private final ControlLoop loop;
-  private final Partition partition;
-  private final Dampening dampening;
-
-  CommandHandler(
-      LeaderContext leader,
-      ActionDispatcher dispatcher,
-      Replication replication,
-      MemberChanges memberChanges,
-      ControlLoop loop,
-      Partition partition) {
-    this.self = leader.member().self();
-    this.term = leader.term();
-    this.control = leader.control();
-    this.policies = leader.policies();
-    this.view = leader.member().view();
-    this.registry = leader.registry();
-    this.replication = replication;
-    this.memberChanges = memberChanges;
-    this.fencings = leader.fencings();
-    this.dispatcher = dispatcher;
-    this.loop = loop;
-    this.partition = partition;
-    this.dampening = new Dampening(leader, loop);
-  }
-
-  Dampening dampening() {
-    return dampening;
-  }
+public record CommandHandler(
+    LocalNode self,
+    Term term,
+    LeaderController control,
+    PolicySelector policies,
+    NodeRegistry registry,
+    Replication replication,
+    MemberChanges memberChanges,
+    ControlLoop loop,
+    FencingHandler fencing,
+    Dampening dampening) {
 
   /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
   public void handle(Command command, Consumer<Reply> client) {
-    term.whenLeaseValid(() -> executeCommand(command, client));
+    term.whenLeaseValid(new LeaderWork.ExecuteCommand(command, client));
   }
 
-  private void executeCommand(Command command, Consumer<Reply> client) {
+  void executeCommand(Command command, Consumer<Reply> client) {
     if (command instanceof Command.OnBehalfOf delegated) {
       executeOnBehalf(delegated, client);
       return;
@@ -95,13 +61,13 @@ public final class CommandHandler {
     } else if (command instanceof Command.Dampen request) {
       dampening.delay(request.change(), request.delayMs(), client);
     } else if (command instanceof Command.FenceNow request) {
-      fence(request, client);
+      fencing.fence(request, client);
     } else if (command instanceof Command.ConfirmDown confirmation) {
-      confirm(confirmation.node(), client);
+      fencing.confirm(confirmation.node(), client);
     } else if (command instanceof Command.ReleaseResource request) {
       client.accept(release(request));
     } else if (command instanceof Command.ClearFencingHistory request) {
-      client.accept(clearFencingHistory(request.node()));
+      client.accept(fencing.clearFencingHistory(request.node()));
     } else if (command instanceof Command.AddMembers request) {
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
@@ -155,10 +121,6 @@ public final class CommandHandler {
     executeCommand(delegated.command(), client);
   }
 
-  private static Reply invalid(String reason) {
-    return new Reply.Refused(Kind.INVALID, reason);
-  }
-
   private void leave(String node, Consumer<Reply> client) {
     if (registry.leaveRequests().isNeededForQuorum(node)) {
       client.accept(new Reply.Refused(Kind.NO_QUORUM, "the other nodes would lose quorum"));
@@ -207,35 +169,6 @@ public final class CommandHandler {
     }
   }
 
-  private void fence(Command.FenceNow request, Consumer<Reply> client) {
-    String node = request.node();
-    fencings.begin(
-        dispatcher.unscheduledFencing(node, request.action()),
-        request.tag() == null ? "a client" : "client '" + request.tag() + "'",
-        term.instance(node),
-        term.followers().names(),
-        result -> client.accept(fencingReply(node, request.action(), result)));
-    loop.submit(List.of());
-  }
-
-  private Reply clearFencingHistory(String node) {
-    List<String> kept = fencings.history().clear(node, term.followers()::has);
-    loop.submit(List.of());
-    return kept.isEmpty()
-        ? new Reply.Done("")
-        : invalid(
-            "cleared the history except for the successful fencing of "
-                + String.join(", ", kept)
-                + ", which is needed until the node rejoins");
-  }
-
-  private static Reply fencingReply(String node, String action, FencingResult result) {
-    String what = "fencing of " + node + " (" + action + ")";
-    return result.succeeded()
-        ? new Reply.Done(what + " succeeded")
-        : invalid(what + " failed: " + result.reason());
-  }
-
   private Reply release(Command.ReleaseResource request) {
     if (!term.quorate()) {
       return new Reply.Refused(Kind.NO_QUORUM, "a resource cannot be released without quorum");
@@ -247,24 +180,5 @@ public final class CommandHandler {
     }
     loop.submit(List.of());
     return new Reply.Done("");
-  }
-
-  private void confirm(String node, Consumer<Reply> client) {
-    if (term.followers().has(node) || view.executors().contains(node)) {
-      client.accept(invalid("'" + node + "' is connected, so it is not down; stop it first"));
-      return;
-    }
-    FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
-    List<PendingFencing> confirmedFencings = fencings.confirmed(node);
-    if (confirmedFencings.isEmpty()) {
-      FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
-      loop.submit(new FencingFinished(null, request, result));
-    }
-    for (PendingFencing fencing : confirmedFencings) {
-      loop.submit(fencing.resultEvents(result));
-      fencing.notifyClient(result);
-    }
-    partition.confirmedDown();
-    client.accept(new Reply.Done(node + " is now considered down"));
   }
 }

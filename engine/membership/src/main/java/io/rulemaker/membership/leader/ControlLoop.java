@@ -5,32 +5,27 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holdings;
-import io.rulemaker.controller.port.Hold;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
-import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
-import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
-import io.rulemaker.membership.leader.replication.VoterChanges;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 
 /**
  * Passes events to the leader's controller, executes its effects, and resumes the work that those
- * effects unblock. Other components return follow-up events instead of calling back, so this is the
- * only class that re-enters the controller.
+ * effects unblock. The components that it drives do not call back. They return follow-up events, or
+ * pass {@link LeaderWork} to the term.
  */
 public final class ControlLoop {
-  private final LocalNode self;
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
@@ -39,12 +34,9 @@ public final class ControlLoop {
   private final Replication replication;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
-  private final FencingCoordinator fencings;
-  private final VoterChanges voterChanges;
-  private final MemberChanges memberChanges;
+  private final MembershipUpdater membership;
   private final Acknowledgements acknowledgements;
   private final HolderResolver holders;
-  private final Holdings localHoldings;
 
   ControlLoop(
       LeaderContext leader,
@@ -52,7 +44,6 @@ public final class ControlLoop {
       Replication replication,
       MemberChanges memberChanges,
       Acknowledgements acknowledgements) {
-    this.self = leader.member().self();
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
@@ -61,12 +52,9 @@ public final class ControlLoop {
     this.replication = replication;
     this.registry = leader.registry();
     this.promises = leader.promises();
-    this.fencings = leader.fencings();
-    this.voterChanges = new VoterChanges(leader, replication, memberChanges);
-    this.memberChanges = memberChanges;
+    this.membership = new MembershipUpdater(leader, dispatcher, replication, memberChanges);
     this.acknowledgements = acknowledgements;
     this.holders = new HolderResolver(leader, dispatcher, pause);
-    this.localHoldings = leader.member().localActions().holdings();
   }
 
   /** Runs the controller once the leader's lease is known to be valid. */
@@ -75,7 +63,7 @@ public final class ControlLoop {
   }
 
   void submit(List<Event> events) {
-    term.whenLeaseValid(() -> run(events));
+    term.whenLeaseValid(new LeaderWork.RunController(events));
   }
 
   /** Runs the controller now; the lease must be valid. */
@@ -105,7 +93,7 @@ public final class ControlLoop {
   void catchUp() {
     if (!term.guard().isLeaseInDoubt()) {
       out.cancel(Timers.CONFIRM_LEASE);
-      if (term.guard().catchUp(this::run)) {
+      if (term.guard().catchUp()) {
         publish();
       }
     }
@@ -114,7 +102,7 @@ public final class ControlLoop {
   void handleDecision(MemberInput.Decided result) {
     if (control.isAwaitingDecision(result.requestId())
         && control.acceptDecision(result.decision())) {
-      term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
+      term.guard().endDecision(result.decision());
       catchUp();
     }
   }
@@ -124,11 +112,15 @@ public final class ControlLoop {
       return;
     }
     if (control.retryFailedDecision(result)) {
-      updateRegistry();
+      membership.updateRegistry();
     } else {
-      term.guard().endDecision(() -> publishAndExecute(control.resumeWithoutDecision()));
+      term.guard().endDecision(null);
       catchUp();
     }
+  }
+
+  void applyDecision(TransitionPlan plan) {
+    publishAndExecute(plan == null ? control.resumeWithoutDecision() : control.resumeWith(plan));
   }
 
   void handleTimer(String name) {
@@ -138,6 +130,10 @@ public final class ControlLoop {
     }
     control.handleTimer(name).map(dispatcher::handleTimer).ifPresent(this::submit);
     pause.handleTimer(name).ifPresent(this::submit);
+  }
+
+  MembershipUpdater membership() {
+    return membership;
   }
 
   HolderResolver holders() {
@@ -173,7 +169,7 @@ public final class ControlLoop {
     registry.forgetDeletedNodes();
     publish();
     advanceReplication();
-    updateRegistry();
+    membership.updateRegistry();
     if (control.controller().waits()) {
       dispatcher.withdrawDeferred();
     }
@@ -197,7 +193,7 @@ public final class ControlLoop {
     } else if (effect instanceof Effect.LetLeave permission) {
       if (!holders.awaitsProbe(permission.node())) {
         registry.leaveRequests().permit(permission);
-        advanceMembership();
+        membership.advance();
       }
     } else if (effect instanceof Effect.SetTimer timer) {
       control.setTimer(timer);
@@ -224,98 +220,21 @@ public final class ControlLoop {
 
   /** Commits the configuration change in progress if enough members have persisted it. */
   void commitIfStored() {
-    Replication.Commit commit = replication.commitIfStored();
-    if (commit == null) {
+    List<LeaderWork> work = replication.commitIfStored();
+    if (work == null) {
       return;
     }
-    commit.events().forEach(this::submit);
-    if (commit.reply() != null) {
-      // Reply only after the controller has the change, so that the client can read it back.
-      term.whenLeaseValid(commit.reply());
-    }
+    work.forEach(term::whenLeaseValid);
     replication.startNext();
-    term.whenLeaseValid(this::applyLossDetection);
-    advanceMembership();
-    updateRegistry();
+    term.whenLeaseValid(LeaderWork.Update.LOSS_DETECTION);
+    membership.advance();
+    membership.updateRegistry();
     publish();
-  }
-
-  /**
-   * Switches to the configured loss detection time. The controller must receive the new
-   * configuration first, because it derives watchdog wait times from the loss detection time.
-   */
-  private void applyLossDetection() {
-    LossDetection timeout = self.lossDetection(control.cib());
-    if (!timeout.equals(self.lease().timeout())) {
-      self.lease().use(timeout, self.nowMs());
-      out.timer(Timers.HEARTBEAT, 0);
-    }
-  }
-
-  /** Requests an update of the configuration entries that the leader itself maintains. */
-  void requestHousekeeping() {
-    term.whenLeaseValid(replication::requestHousekeeping);
   }
 
   /** Records a node's new watchdog timeout in the status, and updates {@code have-watchdog}. */
   void submitPromise(Event change) {
     submit(change);
-    requestHousekeeping();
-  }
-
-  /**
-   * Performs the next voter change. If none is due, advances member removals and allows waiting
-   * nodes to leave.
-   */
-  void advanceMembership() {
-    if (voterChanges.advance()) {
-      return;
-    }
-    if (term.hasConfirmedQuorum()) {
-      for (String member : memberChanges.removals()) {
-        memberChanges.advanceRemoval(member).ifPresent(this::submit);
-      }
-    }
-    for (Effect.LetLeave permission : registry.leaveRequests().drainPermissions()) {
-      if (permission.node().equals(self.name())) {
-        handleLeaveRequest(self.name(), self.instance(), localHoldings.all());
-      } else {
-        out.send(permission.node(), permission);
-      }
-    }
-  }
-
-  /** Handles a follower's request to leave, which it repeats until it gets a response. */
-  void handleLeaveRequest(String node, String instance, List<Hold> holds) {
-    if (instance.equals(term.followers().instance(node))) {
-      registry.recordLeft(node, holds);
-      term.whenLeaseValid(this::publish);
-      promises.withdrawIfLeftRunning(node);
-      updateRegistry();
-    }
-  }
-
-  /**
-   * Updates the CIB's list of possibly active nodes, and releases the actions and leave requests
-   * that were waiting for it.
-   */
-  void updateRegistry() {
-    if (term.hasConfirmedQuorum()) {
-      replication.writeRecords();
-    }
-    registry.announceMigrationTargets();
-    dispatcher.releaseRegistered();
-    registry
-        .leaveRequests()
-        .releaseUnlisted(replication.isSoleWriter(), replication.idle(), this::isLeaveCommitted);
-    dispatcher.resumeExpired().ifPresent(this::submit);
-  }
-
-  /**
-   * Returns whether neither this leader nor a later one relies on the self-fencing of a leaving
-   * node to stop the resources that it leaves running.
-   */
-  boolean isLeaveCommitted(String node) {
-    return replication.isUnregistered(node) && !fencings.targets().contains(node);
+    term.whenLeaseValid(LeaderWork.Update.HOUSEKEEPING);
   }
 }

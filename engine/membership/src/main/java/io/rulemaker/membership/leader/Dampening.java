@@ -7,6 +7,7 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,11 +112,11 @@ final class Dampening {
       String name = timer.substring(TIMER.length());
       waiting.remove(name);
       // The changes stay pending until then, so that a deferred request can still replace them.
-      term.whenLeaseValid(() -> apply(name));
+      term.whenLeaseValid(new LeaderWork.ApplyDampened(name));
     }
   }
 
-  private void apply(String name) {
+  void apply(String name) {
     if (waiting.contains(name)) {
       return; // A deferred request has restarted the delay.
     }

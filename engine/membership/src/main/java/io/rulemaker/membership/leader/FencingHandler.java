@@ -1,12 +1,17 @@
 package io.rulemaker.membership.leader;
 
+import static io.rulemaker.membership.Reply.invalid;
+
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -17,10 +22,11 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Handles the results that fencers report. A fencing applies only to the service instance that it
- * targeted, never to an instance that started later.
+ * Handles the fencing commands of clients, and the results that fencers report. A fencing applies
+ * only to the service instance that it targeted, never to an instance that started later.
  */
 final class FencingHandler {
   private final LocalNode self;
@@ -29,16 +35,19 @@ final class FencingHandler {
   private final Quorum quorum;
   private final Term term;
   private final FencingCoordinator fencings;
+  private final ActionDispatcher dispatcher;
   private final ControlLoop loop;
   private final Partition partition;
 
-  FencingHandler(LeaderContext leader, ControlLoop loop, Partition partition) {
+  FencingHandler(
+      LeaderContext leader, ActionDispatcher dispatcher, ControlLoop loop, Partition partition) {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
     this.quorum = leader.member().quorum();
     this.term = leader.term();
     this.fencings = leader.fencings();
+    this.dispatcher = dispatcher;
     this.loop = loop;
     this.partition = partition;
   }
@@ -138,5 +147,53 @@ final class FencingHandler {
 
   private MembershipChanged membership(List<String> joined) {
     return new MembershipChanged(self.name(), joined, List.of(), List.of(), term.quorate());
+  }
+
+  void fence(Command.FenceNow request, Consumer<Reply> client) {
+    String node = request.node();
+    fencings.begin(
+        dispatcher.unscheduledFencing(node, request.action()),
+        request.tag() == null ? "a client" : "client '" + request.tag() + "'",
+        term.instance(node),
+        term.followers().names(),
+        result -> client.accept(fencingReply(node, request.action(), result)));
+    loop.submit(List.of());
+  }
+
+  Reply clearFencingHistory(String node) {
+    List<String> kept = fencings.history().clear(node, term.followers()::has);
+    loop.submit(List.of());
+    return kept.isEmpty()
+        ? new Reply.Done("")
+        : invalid(
+            "cleared the history except for the successful fencing of "
+                + String.join(", ", kept)
+                + ", which is needed until the node rejoins");
+  }
+
+  private static Reply fencingReply(String node, String action, FencingResult result) {
+    String what = "fencing of " + node + " (" + action + ")";
+    return result.succeeded()
+        ? new Reply.Done(what + " succeeded")
+        : invalid(what + " failed: " + result.reason());
+  }
+
+  void confirm(String node, Consumer<Reply> client) {
+    if (term.followers().has(node) || view.executors().contains(node)) {
+      client.accept(invalid("'" + node + "' is connected, so it is not down; stop it first"));
+      return;
+    }
+    FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
+    List<PendingFencing> confirmedFencings = fencings.confirmed(node);
+    if (confirmedFencings.isEmpty()) {
+      FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
+      loop.submit(new FencingFinished(null, request, result));
+    }
+    for (PendingFencing fencing : confirmedFencings) {
+      loop.submit(fencing.resultEvents(result));
+      fencing.notifyClient(result);
+    }
+    partition.confirmedDown();
+    client.accept(new Reply.Done(node + " is now considered down"));
   }
 }

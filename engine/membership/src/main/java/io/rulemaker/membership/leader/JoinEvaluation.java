@@ -1,7 +1,6 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusScope;
@@ -9,15 +8,18 @@ import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Takeover;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.replication.MemberChanges;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
  *
- * @param version the version of the leader's configuration
  * @param assumesNodesDown whether the leader assumes that a node is down only because of {@code
  *     startup-fencing=false}
  */
@@ -26,21 +28,34 @@ record JoinEvaluation(
     Quorum quorum,
     StatusReplica replica,
     Term term,
-    ConfigurationVersion version,
-    boolean assumesNodesDown,
-    String node,
-    FetchResponse state) {
+    CommittedCib committed,
+    FencingCoordinator fencings,
+    Replication replication,
+    MemberChanges memberChanges,
+    boolean assumesNodesDown) {
+  /**
+   * Returns whether a voter may become a follower. One whose removal is almost complete would be
+   * lost and fenced. A quarantined one votes again after each heartbeat, and is admitted later.
+   */
+  boolean isAdmissible(String node, VoteResponse vote) {
+    return vote.term() == term.number()
+        && term.isActive()
+        && !memberChanges.isRemovalFinal(node)
+        && !term.followers().has(node, vote.instance())
+        && (term.followers().has(node) || !fencings.isQuarantined(node));
+  }
+
   /**
    * Returns whether admitting the node requires a new election, because the node has newer state
-   * than the leader. Newer state is either a newer configuration, or a more recently confirmed
-   * status of an absent node.
-   *
-   * @param beingFenced the nodes whose status a leader with quorum ignores, because they are being
-   *     fenced
+   * than the leader. Newer state is a newer configuration, a ticket grant that was assumed to have
+   * expired, or a more recently confirmed status of an absent node. A leader with quorum ignores
+   * the status of the nodes that it is fencing.
    */
-  boolean needsNewTerm(List<String> beingFenced) {
+  boolean needsNewTerm(String node, FetchResponse state) {
     VoteResponse vote = state.vote();
-    if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
+    if ((vote.version().compareTo(committed.version()) > 0
+            && vote.version().writtenIn() != term.number())
+        || replication.holdsExpiredGrants(vote.instance())) {
       return true;
     }
     if (assumesNodesDown && vote.statusTerm() > 0) {
@@ -53,7 +68,7 @@ record JoinEvaluation(
       boolean absent = !copy.name().equals(node) && !term.followers().has(copy.name());
       boolean irrelevant =
           term.quorate()
-              && (beingFenced.contains(copy.name())
+              && (fencings.targets().contains(copy.name())
                   || Takeover.isIrrelevant(
                       quorum, disk.durable().cib(), state.status(), copy.name()));
       // An executor's status is verified when it registers.
@@ -75,31 +90,17 @@ record JoinEvaluation(
     return known ? StatusScope.NONE : StatusScope.OWN_HISTORIES;
   }
 
-  /** Returns whether the status is missing, because the request did not ask for it. */
-  boolean lacksStatus() {
-    return state.status() == null && requiredStatus(state.vote()) != StatusScope.NONE;
-  }
-
   /** Returns the node's {@code node_state} with its history, or null if it must be probed. */
-  Element history() {
-    VoteResponse vote = state.vote();
-    if (vote.statusTerm() == 0) {
-      return null;
-    }
-    if (vote.statusTerm() == term.number()) {
-      // The node is rejoining in the same term, so this leader still has its history.
-      return replica.unlessDown(node).map(this::delivered).orElse(null);
-    }
-    List<NodeSnapshot> copies = state.status() == null ? List.of() : state.status().nodes();
-    return copies.stream()
-        .filter(copy -> node.equals(copy.name()))
-        .findFirst()
-        .map(this::delivered)
+  Element history(String node, FetchResponse state) {
+    long statusTerm = state.vote().statusTerm();
+    // If the node is rejoining in the same term, this leader still has its history.
+    Optional<NodeSnapshot> known =
+        statusTerm == term.number()
+            ? replica.unlessDown(node)
+            : Optional.ofNullable(statusTerm == 0 ? null : state.status())
+                .flatMap(it -> it.node(node));
+    return known
+        .map(copy -> UndeliveredActions.without(copy, state.pendingActions(), state.reports()))
         .orElse(null);
-  }
-
-  private Element delivered(NodeSnapshot copy) {
-    return UndeliveredActions.without(
-        copy, UndeliveredActions.known(state.pendingActions(), state.reports()));
   }
 }

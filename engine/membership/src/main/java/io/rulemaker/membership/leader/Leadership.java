@@ -21,8 +21,10 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.InitialStatuses;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -34,10 +36,12 @@ import java.util.function.Supplier;
 public record Leadership(
     LeaderContext context,
     Replication replication,
+    ActionDispatcher dispatcher,
     ControlLoop loop,
     Partition partition,
     ReportHandler reports,
-    FollowerAdmission admission,
+    MemberAdmission members,
+    ExecutorAdmission executors,
     BlockedChangeResolver blockedChanges,
     CommandHandler commands,
     FollowerMessageHandler messages) {
@@ -56,6 +60,7 @@ public record Leadership(
 
   /** Takes over the state of earlier leaders, and sends the first heartbeat and status. */
   public void begin() {
+    term().guard().begin(this::perform);
     Takeover start = context.start();
     adoptConfiguration(start);
     partition.count();
@@ -75,7 +80,7 @@ public record Leadership(
               (node, state) -> replication.progress().sendCibIfStale(node, state.vote().version()));
       replication.requestHousekeeping();
     }
-    loop.updateRegistry();
+    loop.membership().updateRegistry();
     loop.publish();
   }
 
@@ -118,6 +123,49 @@ public record Leadership(
     member().localReports().acknowledged(member().replica().acknowledgements());
   }
 
+  private void perform(LeaderWork work) {
+    if (work instanceof LeaderWork.RunController step) {
+      loop.run(step.events());
+    } else if (work instanceof LeaderWork.ProcessReports received) {
+      reports.process(received.batch());
+    } else if (work instanceof LeaderWork.ApplyDecision decision) {
+      loop.applyDecision(decision.plan());
+    } else if (work instanceof LeaderWork.SendAction released) {
+      dispatcher.sendIfAwaited(released.action());
+    } else if (work instanceof LeaderWork.ExecuteCommand request) {
+      commands.executeCommand(request.command(), request.client());
+    } else if (work instanceof LeaderWork.SendReply response) {
+      response.client().accept(response.reply());
+    } else if (work instanceof LeaderWork.ApplyDampened due) {
+      commands.dampening().apply(due.attribute());
+    } else if (work instanceof LeaderWork.AdmitMember joining) {
+      members.complete(joining.node(), joining.state());
+    } else if (work instanceof LeaderWork.AdmitExecutor joining) {
+      executors.complete(joining.node(), joining.request());
+    } else {
+      switch ((LeaderWork.Update) work) {
+        case STATUS -> loop.publish();
+        case REPLICATION -> loop.advanceReplication();
+        case REGISTRY -> loop.membership().updateRegistry();
+        case HOUSEKEEPING -> replication.requestHousekeeping();
+        case LOSS_DETECTION -> applyLossDetection();
+      }
+    }
+  }
+
+  /**
+   * Switches to the configured loss detection time. The controller must receive the new
+   * configuration first, because it derives watchdog wait times from the loss detection time.
+   */
+  private void applyLossDetection() {
+    LocalNode self = member().self();
+    LossDetection timeout = self.lossDetection(context.control().cib());
+    if (!timeout.equals(self.lease().timeout())) {
+      self.lease().use(timeout, self.nowMs());
+      member().out().timer(Timers.HEARTBEAT, 0);
+    }
+  }
+
   /** Handles the inputs that concern the controller and its decisions; ignores all others. */
   public void handleControllerInput(MemberInput input) {
     if (input instanceof MemberInput.Decided result) {
@@ -144,7 +192,7 @@ public record Leadership(
     } else {
       commands.dampening().handleTimer(name);
       reports.handleTimer(name);
-      admission.handleTimer(name);
+      executors.handleTimer(name);
       loop.handleTimer(name);
     }
   }
@@ -155,15 +203,15 @@ public record Leadership(
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
     blockedChanges.check();
-    loop.advanceMembership();
-    loop.updateRegistry();
+    loop.membership().advance();
+    loop.membership().updateRegistry();
   }
 
   private void broadcastHeartbeat() {
     WatchdogPromises promises = context.promises();
     partition.dropUnresponsive();
     promises.releaseIfUnused();
-    admission.inviteExecutors();
+    executors.inviteExecutors();
     term().broadcastHeartbeat();
     promises.recordOwn().ifPresent(loop::submitPromise);
     for (String node : promises.extendToLossDetection()) {
@@ -221,7 +269,7 @@ public record Leadership(
 
   /** Returns whether a quorum has stored what this node leaves running. */
   public boolean isLeaveCommitted() {
-    return loop.isLeaveCommitted(member().self().name());
+    return loop.membership().isLeaveCommitted(member().self().name());
   }
 
   public void announceResignation(String reason) {

@@ -5,6 +5,7 @@ import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.Term;
 
 /**
  * Creates the components of a leader. Each component calls only components that were created before
@@ -15,6 +16,7 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
   /** Creates a leadership that has not begun yet. */
   public Leadership create(Election won) {
     LeaderContext leader = LeaderContext.create(member, won);
+    Term term = leader.term();
 
     // The control loop and the components that it drives.
     Replication replication = new Replication(leader);
@@ -26,23 +28,74 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
 
     // The components that submit events to the control loop.
     Partition partition = new Partition(leader, replication, dispatcher, loop, reelection);
-    FencingHandler fencingResults = new FencingHandler(leader, loop, partition);
-    ReportHandler reports = new ReportHandler(leader, loop, acknowledgements, fencingResults);
-    FollowerAdmission admission =
+    FencingHandler fencing = new FencingHandler(leader, dispatcher, loop, partition);
+    ReportHandler reports = new ReportHandler(leader, loop, acknowledgements, fencing);
+    Dampening dampening = new Dampening(leader, loop);
+    var commands =
+        new CommandHandler(
+            member.self(),
+            term,
+            leader.control(),
+            leader.policies(),
+            leader.registry(),
+            replication,
+            memberChanges,
+            loop,
+            fencing,
+            dampening);
+
+    // The components that admit followers and handle their messages.
+    var admission =
         new FollowerAdmission(
-            leader, replication, memberChanges, loop, partition, reports, acknowledgements);
-    CommandHandler commands =
-        new CommandHandler(leader, dispatcher, replication, memberChanges, loop, partition);
+            member.self(), term, leader.fencings(), leader.registry(), replication, loop, reports);
+    var joining =
+        new JoinEvaluation(
+            member.disk(),
+            member.quorum(),
+            member.replica(),
+            term,
+            leader.committed(),
+            leader.fencings(),
+            replication,
+            memberChanges,
+            !leader.start().assumedDown().isEmpty());
+    var members =
+        new MemberAdmission(leader, replication.progress(), joining, partition, admission);
+    var executors = new ExecutorAdmission(leader, loop, acknowledgements, admission);
+    var responses =
+        new HeartbeatResponseHandler(
+            member.out(),
+            member.quorum(),
+            term,
+            leader.committed(),
+            leader.promises(),
+            leader.policies(),
+            replication,
+            loop,
+            partition);
+    var messages =
+        new FollowerMessageHandler(
+            member.out(),
+            member.forwarded(),
+            term,
+            replication,
+            loop,
+            reports,
+            members,
+            new ExecutorScreening(leader, loop, partition, executors, dampening),
+            responses,
+            commands);
     return new Leadership(
         leader,
         replication,
+        dispatcher,
         loop,
         partition,
         reports,
-        admission,
+        members,
+        executors,
         new BlockedChangeResolver(leader, loop, replication),
         commands,
-        new FollowerMessageHandler(
-            leader, replication, loop, partition, reports, admission, commands));
+        messages);
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
@@ -11,6 +12,7 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +65,20 @@ public final class Partition {
         reelection.campaign();
       }
     }
+  }
+
+  /** Adds a member to the followers, in place of any earlier instance, and counts its vote. */
+  void addMember(String node, FetchResponse state) {
+    if (term.followers().has(node)) {
+      fencings.abandon(node, term.followers().names()).forEach(loop::submit);
+    }
+    term.followers().add(node, state.vote(), Followers.LONG_AGO_MS);
+    term.snapshots().forget(node);
+    registry.admit(node, state);
+    quorum.counter().setAllMembersSeen(node, state.vote().allMembersSeen());
+    count();
+    // If quorum depends on the new follower, defer work until its first heartbeat response.
+    term.checkLease();
   }
 
   /** Starts a re-election, because another node knows a higher term or newer state. */

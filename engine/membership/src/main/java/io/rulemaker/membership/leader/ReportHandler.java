@@ -4,7 +4,6 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.membership.MemberMessage;
-import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.core.AlertSource;
@@ -14,6 +13,8 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.membership.lease.LeaderWork;
+import io.rulemaker.membership.lease.LeaderWork.ProcessReports.Received;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import java.util.ArrayList;
@@ -30,8 +31,6 @@ public final class ReportHandler {
 
   /** How long results are collected, in ms per follower that would receive their updates. */
   private static final long BATCH_MS_PER_FOLLOWER = 3;
-
-  private record Received(String node, Report report) {}
 
   private final Outbox out;
   private final MemberView view;
@@ -65,11 +64,6 @@ public final class ReportHandler {
     this.fencingResults = fencingResults;
   }
 
-  /** Records which of a follower's reports earlier leaders have already processed. */
-  void recordProcessedReports(String node, FetchResponse state) {
-    publisher.acknowledge(new ReportAck(node, state.vote().instance(), state.acknowledged()));
-  }
-
   /** Returns the events that no leader has processed yet, except invalid fencing results. */
   List<Event> unprocessedEvents(String node, List<Report> reports) {
     List<Event> events = new ArrayList<>();
@@ -90,7 +84,7 @@ public final class ReportHandler {
     Received received = new Received(node, report);
     if (!(report.event() instanceof OperationFinished)) {
       submitCollected();
-      term.whenLeaseValid(() -> process(List.of(received)));
+      term.whenLeaseValid(new LeaderWork.ProcessReports(List.of(received)));
       return;
     }
     collected.add(received);
@@ -119,12 +113,11 @@ public final class ReportHandler {
     List<Received> batch = List.copyOf(collected);
     collected.clear();
     if (!batch.isEmpty()) {
-      term.whenLeaseValid(() -> process(batch));
+      term.whenLeaseValid(new LeaderWork.ProcessReports(batch));
     }
   }
 
-  /** Processes any number of operation results, or one other report. */
-  private void process(List<Received> batch) {
+  void process(List<Received> batch) {
     List<Event> events = new ArrayList<>();
     for (Received received : batch) {
       String node = received.node();

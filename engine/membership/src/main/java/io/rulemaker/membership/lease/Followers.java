@@ -81,6 +81,11 @@ public final class Followers {
     return find(node) != null;
   }
 
+  /** Returns whether a particular service instance is a follower. */
+  public boolean has(String node, String instance) {
+    return instance.equals(instance(node));
+  }
+
   /** Returns the service instance of a follower, or null if the node is not a follower. */
   public String instance(String node) {
     Follower follower = find(node);

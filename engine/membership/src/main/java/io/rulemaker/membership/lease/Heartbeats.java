@@ -187,7 +187,7 @@ public final class Heartbeats {
 
   /** Requests a member's vote now, unless the given service instance is already a follower. */
   public void invite(String node, String instance) {
-    if (!instance.equals(followers.instance(node))) {
+    if (!followers.has(node, instance)) {
       voteRequestedAtMs.remove(node);
       requestVote(node);
     }

@@ -1,12 +1,15 @@
 package io.rulemaker.membership.lease;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.lease.LeaderWork.RunController;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defers a leader's work while its lease is in doubt (possibly expired), because another member may
@@ -17,40 +20,82 @@ import java.util.function.Consumer;
  * do not wait for a decision.
  */
 public final class LeaseGuard {
-  private final Deque<Runnable> deferredWork = new ArrayDeque<>();
+  private static final Event PAUSE = new Event.DecisionsPaused(true);
+  private static final Event RESUME = new Event.DecisionsPaused(false);
+
+  /** The state of the lease. Work runs only while it is {@code VALID}. */
+  private enum State {
+    VALID,
+    /** The leader is waiting for a quorum to confirm its lease. */
+    SUSPENDED,
+    /** The member has campaigned in a new term, which executors may already have accepted. */
+    FROZEN,
+    /** Frozen while suspended: the leader must still resign if no quorum responds. */
+    FROZEN_SUSPENDED
+  }
+
+  /** The causes of a change of {@link State}. */
+  public enum Trigger {
+    SUSPEND,
+    RESUME,
+    CAMPAIGN
+  }
+
+  private enum Decision {
+    NONE,
+    COMPUTING,
+    COMPLETE
+  }
+
+  /** Why the next {@link #catchUp} must pause decisions. */
+  private enum Pause {
+    NONE,
+    /** The last call left work behind, because a decision began. */
+    BACKLOG,
+    /** A node awaits admission, and a decision would ignore its resources. */
+    ADMISSION
+  }
+
+  private final Deque<LeaderWork> deferredWork = new ArrayDeque<>();
   private final List<Event> deferredEvents = new ArrayList<>();
-  private boolean suspended;
-  private boolean frozen;
-  private boolean deciding;
+  private Consumer<LeaderWork> performer =
+      work -> Invariant.check(false, "work runs only after the leadership has begun");
+  private State state = State.VALID;
+  private Pause pause = Pause.NONE;
+  private Decision decision = Decision.NONE;
 
-  /** Whether the last call to {@link #catchUp} left work behind because a decision began. */
-  private boolean backlog;
+  /** The result of the decision while it is {@code COMPLETE}; null if it has failed. */
+  private @Nullable TransitionPlan plan;
 
-  /** Whether the deferred work includes the admission of a node. */
-  private boolean admitting;
+  public void begin(Consumer<LeaderWork> leadership) {
+    performer = leadership;
+  }
 
-  /** Applies the requested decision; null until the decision has arrived. */
-  private Runnable applyDecision;
+  /** Performs and validates a transition. A frozen lease never becomes valid again. */
+  public void handle(Trigger trigger) {
+    State next =
+        switch (trigger) {
+          case SUSPEND -> state == State.VALID ? State.SUSPENDED : state;
+          case RESUME ->
+              switch (state) {
+                case VALID, SUSPENDED -> State.VALID;
+                case FROZEN, FROZEN_SUSPENDED -> State.FROZEN;
+              };
+          case CAMPAIGN -> isSuspended() ? State.FROZEN_SUSPENDED : State.FROZEN;
+        };
+    Invariant.check(
+        next != state || trigger == Trigger.CAMPAIGN,
+        "only a valid lease is suspended, and only a suspended one resumes",
+        state);
+    state = next;
+  }
 
   public boolean isLeaseInDoubt() {
-    return suspended || frozen;
+    return state != State.VALID;
   }
 
-  /** Returns whether the leader is waiting for a quorum to confirm its lease. */
   boolean isSuspended() {
-    return suspended;
-  }
-
-  public void setSuspended(boolean suspended) {
-    this.suspended = suspended;
-  }
-
-  /**
-   * Defers all work until this leadership ends, even if followers respond. Used when the member has
-   * started an election in a new term, which executors may already have accepted.
-   */
-  public void freeze() {
-    frozen = true;
+    return state == State.SUSPENDED || state == State.FROZEN_SUSPENDED;
   }
 
   public boolean hasNoDeferredWork() {
@@ -59,37 +104,32 @@ public final class LeaseGuard {
 
   /** Returns whether a decision is being computed, or has not been applied yet. */
   public boolean isDeciding() {
-    return deciding;
+    return decision != Decision.NONE;
   }
 
   public void beginDecision() {
-    Invariant.check(!deciding, "only one decision is computed at a time");
-    deciding = true;
-    applyDecision = null;
+    Invariant.check(!isDeciding(), "only one decision is computed at a time");
+    decision = Decision.COMPUTING;
   }
 
   /**
-   * Records that the decision has completed or failed. The next call to {@link #catchUp} runs
-   * {@code continuation}, unless deferred events have made the decision obsolete.
+   * Records that the decision has completed, or failed if the result is null. The next call to
+   * {@link #catchUp} applies it, unless deferred events have made the decision obsolete.
    */
-  public void endDecision(Runnable continuation) {
-    applyDecision = continuation;
+  public void endDecision(@Nullable TransitionPlan result) {
+    decision = Decision.COMPLETE;
+    plan = result;
   }
 
-  void runOrDefer(Runnable work) {
-    if (isLeaseInDoubt() || deciding) {
-      deferredWork.add(work);
-    } else {
-      work.run();
+  void runOrDefer(LeaderWork work) {
+    if (!isLeaseInDoubt() && !isDeciding()) {
+      performer.accept(work);
+      return;
     }
-  }
-
-  /**
-   * Records that the admission of a follower is about to be run or deferred. No decision may be
-   * executed before it, because it would ignore the resources on that node.
-   */
-  public void beginAdmission() {
-    admitting = isLeaseInDoubt() || deciding || admitting;
+    deferredWork.add(work);
+    if (work instanceof LeaderWork.AdmitMember || work instanceof LeaderWork.AdmitExecutor) {
+      pause = Pause.ADMISSION;
+    }
   }
 
   /** Queues node-loss events ahead of all other deferred work. */
@@ -106,43 +146,40 @@ public final class LeaseGuard {
    * <p>Each piece of work may cause a decision, which defers the rest again. After the first such
    * decision, the rest is run with decisions paused, or it could grow faster than it is processed.
    *
-   * @param run receives the deferred events
    * @return whether all deferred work has been done
    */
-  public boolean catchUp(Consumer<List<Event>> run) {
+  public boolean catchUp() {
     Invariant.check(!isLeaseInDoubt(), "deferred work runs only with a valid lease");
-    if (deciding && applyDecision == null) {
+    if (decision == Decision.COMPUTING) {
       return false;
     }
-    Runnable continuation = applyDecision;
-    deciding = false;
-    applyDecision = null;
-    if (admitting) {
-      admitting = false;
-      backlog = false;
-      deferredEvents.add(new Event.DecisionsPaused(true));
-      deferredWork.addLast(() -> run.accept(List.of(new Event.DecisionsPaused(false))));
+    LeaderWork first = isDeciding() ? new LeaderWork.ApplyDecision(plan) : null;
+    decision = Decision.NONE;
+    plan = null;
+    if (pause == Pause.ADMISSION) {
+      deferredEvents.add(PAUSE);
+      deferredWork.addLast(new RunController(List.of(RESUME)));
     }
     if (!deferredEvents.isEmpty()) {
-      List<Event> events = List.copyOf(deferredEvents);
+      first = new RunController(List.copyOf(deferredEvents));
       deferredEvents.clear();
-      run.accept(events);
-    } else if (continuation != null) {
-      continuation.run();
     }
-    if (backlog && canRunNext()) {
-      deferredWork.addFirst(() -> run.accept(List.of(new Event.DecisionsPaused(true))));
-      deferredWork.addLast(() -> run.accept(List.of(new Event.DecisionsPaused(false))));
+    if (first != null) {
+      performer.accept(first);
+    }
+    if (pause == Pause.BACKLOG && canRunNext()) {
+      deferredWork.addFirst(new RunController(List.of(PAUSE)));
+      deferredWork.addLast(new RunController(List.of(RESUME)));
     }
     while (canRunNext()) {
-      deferredWork.remove().run();
+      performer.accept(deferredWork.remove());
     }
-    backlog = deciding && !deferredWork.isEmpty();
+    pause = isDeciding() && !deferredWork.isEmpty() ? Pause.BACKLOG : Pause.NONE;
     return hasNoDeferredWork();
   }
 
   private boolean canRunNext() {
-    return !isLeaseInDoubt() && !deciding && !deferredWork.isEmpty();
+    return !isLeaseInDoubt() && !isDeciding() && !deferredWork.isEmpty();
   }
 
   void discardDeferredWork() {

@@ -136,8 +136,8 @@ public final class Term {
     heartbeats.broadcast(hasConfirmedQuorum());
   }
 
-  /** Runs a callback now, or once the lease is confirmed and no decision is being computed. */
-  public void whenLeaseValid(Runnable work) {
+  /** Runs work now, or once the lease is confirmed and no decision is being computed. */
+  public void whenLeaseValid(LeaderWork work) {
     if (!ended) {
       guard.runOrDefer(work);
     }
@@ -164,7 +164,7 @@ public final class Term {
 
   private void suspendUnlessConfirmed() {
     if (!guard.isLeaseInDoubt() && !isConfirmed()) {
-      guard.setSuspended(true);
+      guard.handle(LeaseGuard.Trigger.SUSPEND);
       broadcastHeartbeat();
       // A quorum has been silent for one lease already, and may only be disturbed.
       long timeoutMs = quorate ? self.responseTimeoutMs() - self.leaseMs() : self.leaseMs();
@@ -179,7 +179,7 @@ public final class Term {
   public boolean resumeIfConfirmed() {
     boolean resume = guard.isSuspended() && isConfirmed();
     if (resume) {
-      guard.setSuspended(false);
+      guard.handle(LeaseGuard.Trigger.RESUME);
       broadcastHeartbeat();
     }
     return resume;
@@ -192,7 +192,7 @@ public final class Term {
   public boolean resumeIfMinority() {
     boolean resume = guard.isSuspended() && !quorate;
     if (resume) {
-      guard.setSuspended(false);
+      guard.handle(LeaseGuard.Trigger.RESUME);
     }
     return resume;
   }

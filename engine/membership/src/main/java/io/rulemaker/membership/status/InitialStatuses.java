@@ -68,11 +68,7 @@ public final class InitialStatuses {
   }
 
   private static List<Element> histories(StatusSnapshot status, String node) {
-    return status.nodes().stream()
-        .filter(each -> each.name().equals(node))
-        .findFirst()
-        .map(NodeSnapshot::histories)
-        .orElse(List.of());
+    return status.node(node).map(NodeSnapshot::histories).orElse(List.of());
   }
 
   private static boolean same(List<Element> left, List<Element> right) {

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Handles actions of an earlier leader that are recorded as pending. An action that has not reached
@@ -24,27 +23,24 @@ public final class UndeliveredActions {
   private UndeliveredActions() {}
 
   /**
-   * Returns a predicate that tests whether a node received the action with a given key.
+   * Returns a node's state without the history of resources that have undelivered operations.
    *
    * @param pendingKeys the keys of the node's pending actions
    * @param reports the node's results that no leader has processed yet
    */
-  public static Predicate<String> known(Collection<String> pendingKeys, List<Report> reports) {
+  public static Element without(
+      NodeSnapshot copy, Collection<String> pendingKeys, List<Report> reports) {
     Set<String> known = new HashSet<>(pendingKeys);
     for (Report report : reports) {
       if (report.event() instanceof OperationFinished end) {
         known.add(end.key().toString());
       }
     }
-    return known::contains;
-  }
 
-  /** Returns a node's state without the history of resources that have undelivered operations. */
-  public static Element without(NodeSnapshot copy, Predicate<String> known) {
     NodeState state = copy.toState();
     for (OperationHistory history : state.histories()) {
       for (HistoryEntry entry : history.entries()) {
-        if (entry.isPending() && !known.test(entry.keyText())) {
+        if (entry.isPending() && !known.contains(entry.keyText())) {
           boolean harmless = entry.task() == Task.MONITOR && entry.isRecurring();
           (harmless ? List.of(entry) : history.entries()).forEach(HistoryEntry::remove);
         }

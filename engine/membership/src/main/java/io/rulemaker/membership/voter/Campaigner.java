@@ -9,6 +9,7 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.Reelection;
+import io.rulemaker.membership.lease.LeaseGuard;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
@@ -90,7 +91,7 @@ final class Campaigner implements Reelection {
     if (state.leadership() != null) {
       Term term = state.leadership().term();
       incumbents = term.hasConfirmedQuorum() ? term.followers().names() : List.of();
-      term.guard().freeze();
+      term.guard().handle(LeaseGuard.Trigger.CAMPAIGN);
     }
     Election election = candidacy.begin(incumbents);
     state.beginElection(election);

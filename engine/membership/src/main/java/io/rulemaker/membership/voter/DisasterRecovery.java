@@ -56,7 +56,7 @@ record DisasterRecovery(
   private Reply complete(long term, String problem) {
     if (problem != null) {
       String reason = "Cannot persist the recovery: %s. Fix the data directory and try again.";
-      return new Reply.Refused(Reply.Kind.INVALID, reason.formatted(problem));
+      return Reply.invalid(reason.formatted(problem));
     }
     for (String member : view.others()) {
       MemberMessage.Recovering announcement = recovery.announcementOf(member);
@@ -117,7 +117,7 @@ record DisasterRecovery(
   }
 
   private static Reply invalid(String reason) {
-    return new Reply.Refused(Reply.Kind.INVALID, "Cannot recover: " + reason);
+    return Reply.invalid("Cannot recover: " + reason);
   }
 
   private static Reply temporary(String reason) {

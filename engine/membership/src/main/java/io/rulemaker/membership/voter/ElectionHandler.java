@@ -10,9 +10,9 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.election.Election;
-import io.rulemaker.membership.leader.FollowerAdmission;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.leader.LeadershipFactory;
+import io.rulemaker.membership.leader.MemberAdmission;
 import io.rulemaker.membership.voter.MemberState.Leader;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,13 +46,13 @@ record ElectionHandler(
   }
 
   /** Takes the next step of an admission, unless a new election would assemble a quorum. */
-  private void handleLateVoter(String voter, VoteResponse vote, Consumer<FollowerAdmission> step) {
+  private void handleLateVoter(String voter, VoteResponse vote, Consumer<MemberAdmission> step) {
     Leadership leader = state.leadership();
     if (leader != null && view.members().contains(voter)) {
       if (candidacy.rules().tryRegroup(leader.term(), voter, vote)) {
         campaigner.campaign();
       } else {
-        step.accept(leader.admission());
+        step.accept(leader.members());
       }
     }
   }

@@ -16,6 +16,7 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -54,6 +55,7 @@ public final class Member implements Participant {
   private final StepDown stepDown;
   private final ElectionHandler elections;
   private final Role role;
+  private final ViewHandler views;
   private final ClientHandler clients;
   private final MessageHandler messages;
   private final MemberInvariants invariants;
@@ -81,6 +83,7 @@ public final class Member implements Participant {
     elections =
         new ElectionHandler(out, view, quorum, state, candidacy, campaigner, stepDown, leaderships);
     role = new Role(member, state, leaderMessages, elections, recovery);
+    views = new ViewHandler(member, state, elections, recovery, role);
     invariants = new MemberInvariants(self, member.disk(), view, member.replica(), state);
     clients = new ClientHandler(member, state, recovery, stepDown, campaigner);
     messages =
@@ -292,7 +295,11 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.ClockStepped stepped) {
       self.setWallOffsetMs(stepped.offsetMs());
     } else if (input instanceof MemberInput.TimerFired fired) {
-      role.handleTimer(fired.timer());
+      switch (fired.timer()) {
+        case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
+        case Timers.ANNOUNCEMENT -> views.announceView(List.of());
+        default -> role.handleTimer(fired.timer());
+      }
     }
     state.ifLeading(leader -> leader.handleControllerInput(input));
   }
@@ -302,7 +309,7 @@ public final class Member implements Participant {
         && !next.members().containsAll(member.view().others())) {
       member.executorTerms().recordPeerLost();
     }
-    role.handleView(next);
+    views.handleView(next);
   }
 
   private void handleMessage(String sender, Message message) {

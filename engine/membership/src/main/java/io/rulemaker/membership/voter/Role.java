@@ -1,7 +1,6 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
@@ -22,14 +21,9 @@ import io.rulemaker.membership.election.StalledLeaderDetector;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 
 /**
- * Performs the {@link QuorumState} transitions that views, timers, heartbeats and vote requests
- * trigger.
+ * Performs the {@link QuorumState} transitions that timers, heartbeats and vote requests trigger.
  */
 final class Role {
 
@@ -44,13 +38,9 @@ final class Role {
   private final LeaderMessageHandler leaderMessages;
   private final Candidacy candidacy;
   private final Campaigner campaigner;
-  private final ElectionHandler elections;
   private final StepDown stepDown;
   private final StalledLeaderDetector stalledLeader;
   private final Recovery recovery;
-
-  /** The earliest time of the next broadcast that a view change may cause, in ms. */
-  private long nextAnnouncementMs = Long.MIN_VALUE;
 
   Role(
       MemberContext member,
@@ -69,7 +59,6 @@ final class Role {
     this.leaderMessages = leaderMessages;
     this.candidacy = elections.candidacy();
     this.campaigner = elections.campaigner();
-    this.elections = elections;
     this.stepDown = elections.stepDown();
     this.stalledLeader = new StalledLeaderDetector(member);
     this.recovery = recovery;
@@ -113,64 +102,14 @@ final class Role {
     out.timer(Timers.ELECTION, 2 * self.leaseMs());
   }
 
-  void handleView(ClusterView next) {
-    List<String> members = view.members();
-    List<String> executors = view.executors();
-    view.update(next.members());
-    Set<String> added = new LinkedHashSet<>(next.members());
-    members.forEach(added::remove);
-    executors.forEach(added::remove);
-    grace.update(next);
-    boolean isolationChanged = view.isIsolated() != next.cutOff();
-    view.setBrokerState(next);
-    if (!isolationChanged
-        && view.members().equals(members)
-        && !view.executors().equals(executors)) {
-
-      view.sendHello(added); // The new executors may not have the newest member list.
-      state.ifLeading(leader -> leader.partition().dropDisconnected());
-      return;
-    }
-    candidacy.rules().allowRegrouping();
-    if (isolationChanged) {
-      campaigner.abandonElection();
-      stepDown.resign(
-          view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");
-    }
-    if (state.follower() != null && !next.members().contains(state.follower().leader())) {
-      handleLeaderLoss();
-    } else {
-      state.ifLeading(leader -> leader.partition().dropDisconnected());
-      announceView(added);
-    }
-    elections.handleViewChange();
-    recovery.announce();
-    campaigner.seekLeader();
-  }
-
-  /**
-   * Broadcasts a Hello and, on the leader, a heartbeat. The view changes within one heartbeat
-   * interval share the next broadcast, but the nodes that they add are greeted immediately.
-   */
-  private void announceView(Collection<String> added) {
-    if (self.nowMs() < nextAnnouncementMs) {
-      view.sendHello(added);
-      out.timer(Timers.ANNOUNCEMENT, nextAnnouncementMs - self.nowMs());
-      return;
-    }
-    nextAnnouncementMs = self.nowMs() + self.lease().timeout().heartbeatMs();
-    view.broadcastHello();
-    state.ifLeading(leader -> leader.term().broadcastHeartbeat());
-  }
-
   void handleTimer(String name) {
     Leadership leader = state.leadership();
     switch (name) {
       case Timers.LEADER_SILENT -> {} // That is checked at the start of every step.
       case Timers.ELECTION -> campaigner.handleElectionTimer();
-      case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
+
       case Timers.RECOVERY -> recovery.announce();
-      case Timers.ANNOUNCEMENT -> announceView(List.of());
+
       case Timers.CONFIRM_LEASE -> {
         if (leader != null && leader.handleLeaseTimeout()) {
           stepDown.resign("no quorum of members responded within the loss detection time");
@@ -269,7 +208,7 @@ final class Role {
     }
   }
 
-  private void handleLeaderLoss() {
+  void handleLeaderLoss() {
     votes.recordLeaderLoss();
     candidacy.timer().recordLeaderLoss(state.follower().leader());
     state.transitionTo(new Unattached());

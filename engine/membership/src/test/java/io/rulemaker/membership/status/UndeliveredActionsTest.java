@@ -58,9 +58,7 @@ class UndeliveredActionsTest {
   private List<String> operationsAfterTakeover(String... deliveredKeys) {
     Element head = new Element("node_state").set("id", "1").set("uname", "n1");
     NodeSnapshot node = new NodeSnapshot(head, null, List.of(history), 1, 1);
-    Element state =
-        UndeliveredActions.without(
-            node, UndeliveredActions.known(List.of(deliveredKeys), List.of()));
+    Element state = UndeliveredActions.without(node, List.of(deliveredKeys), List.of());
     return state.descendants("lrm_rsc_op").stream().map(entry -> entry.get("operation")).toList();
   }
 }

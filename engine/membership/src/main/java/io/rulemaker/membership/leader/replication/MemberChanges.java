@@ -8,7 +8,6 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -63,12 +62,12 @@ public final class MemberChanges {
       wanted.put(name, member.addresses());
       if (!view.isMember(name) && isExecutor(name)) {
         String reason = "'%s' is an executor; shut it down, or give the member another name";
-        client.accept(new Reply.Refused(Kind.INVALID, reason.formatted(name)));
+        client.accept(Reply.invalid(reason.formatted(name)));
         return;
       }
     }
     if (isPeerUncertain()) {
-      client.accept(new Reply.Refused(Kind.INVALID, PEER_UNCERTAIN));
+      client.accept(Reply.invalid(PEER_UNCERTAIN));
       return;
     }
     replication.changeMembers(
@@ -98,7 +97,7 @@ public final class MemberChanges {
     // Skip the checks without quorum, because the change is rejected anyway.
     String problem = term.quorate() ? removalProblem(name) : null;
     if (problem != null) {
-      client.accept(new Reply.Refused(Kind.INVALID, problem));
+      client.accept(Reply.invalid(problem));
       return;
     }
     String what = "member " + name + " is being removed";

@@ -17,6 +17,7 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.StoppedMembers;
 import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -378,20 +379,12 @@ public final class Replication {
   }
 
   /**
-   * A committed change.
-   *
-   * @param events the events for the controller
-   * @param reply sends the reply to the client; null if there is no client
-   */
-  public record Commit(List<Event> events, Runnable reply) {}
-
-  /**
    * Commits the change in progress if enough members have persisted it.
    *
-   * @return the commit, or null if nothing was committed. After a commit, the caller must call
-   *     {@link #startNext}.
+   * @return the resulting work, or null if nothing was committed. After a commit, the caller must
+   *     call {@link #startNext}.
    */
-  public Commit commitIfStored() {
+  public List<LeaderWork> commitIfStored() {
     if (inProgress == null
         || !term.isActive()
         || !term.quorate()
@@ -414,10 +407,14 @@ public final class Replication {
       events.add(
           new ConfigurationChanged(configuration, change.what, change.origin, change.adminEpoch));
     }
-    String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
-    return new Commit(
-        events,
-        change.client == null ? null : () -> change.reply(new Reply.Done(text, change.warnings)));
+    List<LeaderWork> work = new ArrayList<>();
+    events.forEach(event -> work.add(new LeaderWork.RunController(List.of(event))));
+    if (change.client != null) {
+      // Reply only after the controller has the change, so that the client can read it back.
+      String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
+      work.add(new LeaderWork.SendReply(new Reply.Done(text, change.warnings), change.client));
+    }
+    return work;
   }
 
   public void startNext() {
