@@ -1,5 +1,7 @@
 package io.rulemaker.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
@@ -31,7 +33,7 @@ final class ActionRequestFactory {
     long delayMs = 1000 * action.metaNumber("priority_fencing_delay", 0);
     return new FencingRequest(
         action.node(),
-        action.meta().get("stonith_action"),
+        requireNonNull(action.meta().get("stonith_action")),
         fencingTimeoutMs + delayMs + watchdogMs,
         delayMs,
         watchdogMs);

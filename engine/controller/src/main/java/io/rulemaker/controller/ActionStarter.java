@@ -130,7 +130,7 @@ final class ActionStarter {
    */
   private boolean erasesActiveHistory(GraphAction action) {
     return action.is(Task.DELETE)
-        && controller.decision().isActive(action.primitive().id(), action.node())
+        && controller.plan().isActive(action.primitive().id(), action.node())
         && history(action).stream().noneMatch(each -> each.hasSucceeded(Task.STOP));
   }
 

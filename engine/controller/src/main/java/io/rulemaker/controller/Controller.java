@@ -1,5 +1,7 @@
 package io.rulemaker.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Score;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's controller, implemented as a pure state machine (L-12 to L-18): it takes an event
@@ -53,10 +56,10 @@ public final class Controller {
   private final List<String> causes = new ArrayList<>();
 
   private Settings settings = new Settings(Options.DEFAULT);
-  private TransitionPlan decision;
-  private PendingDecision pendingDecision;
-  private TransitionRun transition;
-  private OperationHistoryWriter records;
+  private @Nullable TransitionPlan decision;
+  private @Nullable PendingDecision pendingDecision;
+  private @Nullable TransitionRun transition;
+  private @Nullable OperationHistoryWriter records;
   private final Set<String> leaving = new LinkedHashSet<>();
   private long transitions;
   private boolean decisionDue;
@@ -93,7 +96,7 @@ public final class Controller {
      * @return the decision, or null if it will be delivered later through {@link
      *     Controller#decided}; until then the snapshot must not change, so no step may be taken
      */
-    Decision decide(ClusterSnapshot snapshot);
+    @Nullable Decision decide(ClusterSnapshot snapshot);
   }
 
   /** A pending decision request: when it was made, and the events that caused it. */
@@ -124,7 +127,7 @@ public final class Controller {
    *     makes a new decision
    */
   public static Controller resume(
-      Decider decider, PolicySet policies, Recording.SegmentBegun from, Decision before) {
+      Decider decider, PolicySet policies, Recording.SegmentBegun from, @Nullable Decision before) {
     Controller controller = new Controller(decider, policies, from.controller(), from.cib());
     controller.transitions = from.transitions();
     controller.timer.restore(from.timers());
@@ -201,8 +204,13 @@ public final class Controller {
   }
 
   /** Returns the last decision, or null before the first. */
-  public TransitionPlan decision() {
+  public @Nullable TransitionPlan decision() {
     return decision;
+  }
+
+  /** Returns the last decision, for a caller that handles one of its actions. */
+  public TransitionPlan plan() {
+    return requireNonNull(decision);
   }
 
   /** Returns whether no transition is in progress and no decision is due or pending. */
@@ -245,7 +253,7 @@ public final class Controller {
 
   /** Applies an asynchronously computed decision, continuing the step that requested it. */
   public Effects decided(TransitionPlan result) {
-    Step step = new Step(pendingDecision.atMs());
+    Step step = new Step(requireNonNull(pendingDecision).atMs());
     executeDecision(result, step);
     advance(step);
     return step.effects();
@@ -256,7 +264,7 @@ public final class Controller {
    * The decision is retried after a delay, or when the next event requires a decision.
    */
   public Effects undecided() {
-    Step step = new Step(pendingDecision.atMs());
+    Step step = new Step(requireNonNull(pendingDecision).atMs());
     pendingDecision = null;
     timer.scheduleRetry(settings, decision, step);
     return step.effects();
@@ -370,7 +378,7 @@ public final class Controller {
   }
 
   private void executeDecision(TransitionPlan result, Step step) {
-    List<String> reasons = pendingDecision.causes();
+    List<String> reasons = requireNonNull(pendingDecision).causes();
     isRetryWithoutMigration = reasons.equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
     isRetryForUnexecutedActions =
         isRetryWithoutMigration || reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
@@ -391,16 +399,16 @@ public final class Controller {
   }
 
   private void end(Step step) {
-    TransitionEnded ended = new TransitionEnded(transitions, transition.outcome());
+    TransitionEnded ended = new TransitionEnded(transitions, transition().outcome());
     if (ended.outcome() == TransitionRun.Outcome.TERMINATED) {
-      handleUnexecutedActions(transition.deadlockedActions(), step);
+      handleUnexecutedActions(transition().deadlockedActions(), step);
     }
     if (ended.outcome() == TransitionRun.Outcome.COMPLETE) {
       history.transitionCompleted(
-          decision.resourceNames(),
-          node -> decision.node(node) != null,
+          plan().resourceNames(),
+          node -> plan().node(node) != null,
           settings.options().eventHistoryMax);
-      if (!decisionDue && followUp.isDue(decision, transition.actions(), history.count())) {
+      if (!decisionDue && followUp.isDue(plan(), transition().actions(), history.count())) {
         requestDecision(FollowUp.CAUSE);
       }
     }
@@ -445,13 +453,11 @@ public final class Controller {
   }
 
   /** Returns the in-flight action of the current transition that has the given key, or null. */
-  GraphAction actionInFlight(TransitionKey key) {
-    boolean current =
-        transition != null
-            && key != null
-            && key.transition() == transitions
-            && key.controller().equals(identity.id());
-    return current ? transition.underWay(key.action()) : null;
+  @Nullable GraphAction actionInFlight(@Nullable TransitionKey key) {
+    if (transition == null || key == null || key.transition() != transitions) {
+      return null;
+    }
+    return key.controller().equals(identity.id()) ? transition.underWay(key.action()) : null;
   }
 
   /** Allows a node to leave as soon as no action is in flight on it. */
@@ -472,7 +478,7 @@ public final class Controller {
    */
   private void releaseLeavingNodes(boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {
-      if (transition.hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
+      if (transition().hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
         leaving.remove(node);
         history.nodeLeft(node);
         cib.nodeState(node).setExpected(NodeState.Phase.DOWN);
@@ -503,13 +509,17 @@ public final class Controller {
     return transitions;
   }
 
-  /** Returns the current transition, or null if there is none. */
-  TransitionRun transition() {
-    return transition;
+  boolean isInTransition() {
+    return transition != null;
   }
 
-  /** Returns the history writer of the current transition, or null before the first decision. */
+  /** Returns the current transition, which must exist. */
+  TransitionRun transition() {
+    return requireNonNull(transition);
+  }
+
+  /** Returns the history writer of the current transition. */
   OperationHistoryWriter records() {
-    return records;
+    return requireNonNull(records);
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.controller.ControllerTimer.Kind;
 import io.rulemaker.controller.Effect.SetTimer;
 import io.rulemaker.scheduler.WakeUp;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the controller's decisions. Sets the timers that batch events (L-2, transition-delay),
@@ -69,7 +70,7 @@ final class DecisionTimer {
   }
 
   /** Sets a timer to retry a failed decision, with exponential backoff. */
-  void scheduleRetry(Settings settings, TransitionPlan last, Step step) {
+  void scheduleRetry(Settings settings, @Nullable TransitionPlan last, Step step) {
     scheduleRecheck(
         settings,
         last,
@@ -79,11 +80,12 @@ final class DecisionTimer {
   }
 
   /** Sets a timer to re-evaluate the time-based rules of an idle cluster. */
-  void scheduleRecheck(Settings settings, TransitionPlan last, Step step) {
+  void scheduleRecheck(Settings settings, @Nullable TransitionPlan last, Step step) {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }
 
-  private void scheduleRecheck(Settings settings, TransitionPlan last, long maxDelayMs, Step step) {
+  private void scheduleRecheck(
+      Settings settings, @Nullable TransitionPlan last, long maxDelayMs, Step step) {
     long delayMs =
         settings.recheckMs() == 0 ? maxDelayMs : Math.min(maxDelayMs, settings.recheckMs());
     long recheckAt = last == null ? 0 : last.recheckAt();
@@ -95,9 +97,9 @@ final class DecisionTimer {
     }
     // Ignore the previous decision's wake-up time when retrying a failed decision, because an early
     // wake-up would defeat the backoff.
-    boolean wakes = last != null && last.wakeUpAt() > 0 && maxDelayMs == Long.MAX_VALUE;
-    long wakeUpMs = wakes ? Math.max(1, last.wakeUpAt() * 1000 - step.nowMs()) : Long.MAX_VALUE;
-    if (wakes && wakeUpMs <= delayMs) {
+    long wakeUpAt = last != null && maxDelayMs == Long.MAX_VALUE ? last.wakeUpAt() : 0;
+    long wakeUpMs = Math.max(1, wakeUpAt * 1000 - step.nowMs());
+    if (wakeUpAt > 0 && wakeUpMs <= delayMs) {
       set(Kind.WAKE_UP, wakeUpMs, step);
     } else if (delayMs < Long.MAX_VALUE) {
       set(Kind.RECHECK, delayMs, step);

@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An effect of a controller step: an action to dispatch, a timer, or a notification. */
 public sealed interface Effect extends Message {
@@ -40,7 +41,8 @@ public sealed interface Effect extends Message {
    * @param term the term of the dispatching leader; a fencer that has seen a higher term rejects
    *     the request
    */
-  record FenceNode(TransitionKey key, long term, FencingRequest request) implements Effect {
+  record FenceNode(@Nullable TransitionKey key, long term, FencingRequest request)
+      implements Effect {
     public FenceNode {
       Require.present(request, "request");
     }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** An input event of the controller. */
 public sealed interface Event extends Message {
@@ -75,7 +76,7 @@ public sealed interface Event extends Message {
     }
 
     /** Returns the state that a joined node retained, or null if it retained none. */
-    public NodeState historyOf(String node) {
+    public @Nullable NodeState historyOf(String node) {
       return histories.stream()
           .map(NodeState::new)
           .filter(state -> node.equals(state.name()))
@@ -109,7 +110,7 @@ public sealed interface Event extends Message {
   }
 
   /** A fencing operation finished. The key is null unless a transition requested it. */
-  record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
+  record FencingFinished(@Nullable TransitionKey key, FencingRequest request, FencingResult result)
       implements Event {
     public FencingFinished {
       Require.present(request, "request");
@@ -150,7 +151,8 @@ public sealed interface Event extends Message {
    *     to all members, but is invisible to rules and triggers no decision.
    * @param set the ID of the set in which a new attribute is stored; null for the default set
    */
-  record AttributeChanged(String node, String name, String value, boolean forAgents, String set)
+  record AttributeChanged(
+      String node, String name, @Nullable String value, boolean forAgents, @Nullable String set)
       implements Event {
     public AttributeChanged {
       Require.name(node, "node");
@@ -159,12 +161,12 @@ public sealed interface Event extends Message {
       Require.nameOrNull(set, "set");
     }
 
-    public AttributeChanged(String node, String name, String value, boolean forAgents) {
+    public AttributeChanged(String node, String name, @Nullable String value, boolean forAgents) {
       this(node, name, value, forAgents, null);
     }
 
     /** Creates a change of an attribute that is visible to rules. */
-    public AttributeChanged(String node, String name, String value) {
+    public AttributeChanged(String node, String name, @Nullable String value) {
       this(node, name, value, false);
     }
   }
@@ -174,7 +176,11 @@ public sealed interface Event extends Message {
    *
    * @param others further attributes, such as those of a ticket manager; an empty value removes one
    */
-  record TicketChanged(String ticket, Boolean granted, Boolean standby, Map<String, String> others)
+  record TicketChanged(
+      String ticket,
+      @Nullable Boolean granted,
+      @Nullable Boolean standby,
+      Map<String, String> others)
       implements Event {
     public TicketChanged {
       Require.name(ticket, "ticket");
@@ -190,7 +196,7 @@ public sealed interface Event extends Message {
           });
     }
 
-    public TicketChanged(String ticket, Boolean granted, Boolean standby) {
+    public TicketChanged(String ticket, @Nullable Boolean granted, @Nullable Boolean standby) {
       this(ticket, granted, standby, Map.of());
     }
 
@@ -226,7 +232,11 @@ public sealed interface Event extends Message {
    *     and keeps their other fail counts. Null for all operations; see {@link #operation(String,
    *     long)}.
    */
-  record HistoryCleared(String resource, String node, boolean failuresOnly, String operation)
+  record HistoryCleared(
+      @Nullable String resource,
+      @Nullable String node,
+      boolean failuresOnly,
+      @Nullable String operation)
       implements Event {
     public HistoryCleared {
       Require.nameOrNull(resource, "resource");
@@ -234,7 +244,7 @@ public sealed interface Event extends Message {
       Require.nameOrNull(operation, "operation");
     }
 
-    public HistoryCleared(String resource, String node, boolean failuresOnly) {
+    public HistoryCleared(@Nullable String resource, @Nullable String node, boolean failuresOnly) {
       this(resource, node, failuresOnly, null);
     }
 

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
 final class EventHandler {
@@ -129,7 +130,7 @@ final class EventHandler {
   }
 
   /** Adds a node. Returns false if it was already up under the previous leader. */
-  private boolean join(String node, NodeState retained, Step step) {
+  private boolean join(String node, @Nullable NodeState retained, Step step) {
     if (retained == null && history.isPresent(node)) {
       history.nodeLost(node); // The node restarted before a leader noticed its absence.
     }

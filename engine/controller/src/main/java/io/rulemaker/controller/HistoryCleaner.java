@@ -19,9 +19,9 @@ final class HistoryCleaner {
   private final StatusDocument status;
 
   /** The IDs in the configuration; computed lazily. */
-  private Set<String> configured;
+  private final Set<String> configured = new HashSet<>();
 
-  private List<String> bundles;
+  private final List<String> bundles = new ArrayList<>();
 
   /** Creates a cleaner for the status of a CIB. Do not reuse it after a configuration change. */
   HistoryCleaner(Element cib, StatusDocument status) {
@@ -81,9 +81,7 @@ final class HistoryCleaner {
 
   /** Returns whether a resource is configured, is part of a bundle, or is a node's connection. */
   boolean isConfigured(String instance) {
-    if (configured == null) {
-      configured = new HashSet<>();
-      bundles = new ArrayList<>();
+    if (configured.isEmpty()) {
       resources()
           .walk(
               each -> {

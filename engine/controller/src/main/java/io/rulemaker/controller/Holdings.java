@@ -1,5 +1,7 @@
 package io.rulemaker.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The resource instances that may be active on one node. An instance is held from the moment that
@@ -36,7 +39,7 @@ public final class Holdings {
   private final TreeMap<String, List<Unfinished>> unfinished = new TreeMap<>();
 
   /** An action without a result. Its effect is null if it cannot activate the instance. */
-  private record Unfinished(String key, Hold effect) {}
+  private record Unfinished(String key, @Nullable Hold effect) {}
 
   public Holdings() {}
 
@@ -62,8 +65,9 @@ public final class Holdings {
   }
 
   /** Returns the hold and definition of an instance; null if its definition is unknown. */
-  public HeldResource entry(String instance) {
-    return definitions.containsKey(instance) ? definitions.get(instance).with(get(instance)) : null;
+  public @Nullable HeldResource entry(String instance) {
+    HeldResource known = definitions.get(instance);
+    return known == null ? null : known.with(requireNonNull(get(instance)));
   }
 
   /** Returns the instances whose definition is known, in the order in which they became active. */
@@ -109,7 +113,7 @@ public final class Holdings {
   }
 
   /** Returns what the finished actions have left active of an instance; null if nothing. */
-  public Hold get(String instance) {
+  public @Nullable Hold get(String instance) {
     return held.get(instance);
   }
 

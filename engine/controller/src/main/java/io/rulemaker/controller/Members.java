@@ -1,5 +1,7 @@
 package io.rulemaker.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import java.util.Collection;
@@ -13,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The member list. Initially, each node reads the members from its own configuration file. After
@@ -103,12 +106,12 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   /** Reads the list from the CIB root. Returns empty if there is none. */
-  public static Optional<Members> of(Element cib) {
+  public static Optional<Members> of(@Nullable Element cib) {
     return cib == null ? Optional.empty() : parse(cib.get(ATTRIBUTE));
   }
 
   /** Parses the output of {@link #text}. Returns empty for null or malformed text. */
-  public static Optional<Members> parse(String text) {
+  public static Optional<Members> parse(@Nullable String text) {
     Map<String, MemberEntry> all = new TreeMap<>();
     int next = 0;
     boolean twoNode = false;
@@ -174,8 +177,8 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    */
   public Members with(Map<String, List<String>> addresses) {
     Members changed = this;
-    for (String name : new TreeSet<>(addresses.keySet())) {
-      changed = changed.with(name, addresses.get(name));
+    for (var member : new TreeMap<>(addresses).entrySet()) {
+      changed = changed.with(member.getKey(), member.getValue());
     }
     changed.checkAddresses();
     return changed;
@@ -209,9 +212,9 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   private void checkAddresses() {
     Map<String, String> owners = new TreeMap<>();
     String first = all.keySet().iterator().next();
-    int links = all.get(first).addresses().size();
+    int links = entry(first).addresses().size();
     for (String name : all.keySet()) {
-      List<String> addresses = all.get(name).addresses();
+      List<String> addresses = entry(name).addresses();
       if (addresses.size() != links) {
         throw new Require.InvalidFieldException(
             ("'%s' has %d addresses but '%s' has %d; every member needs one address per network,"
@@ -229,17 +232,21 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     }
   }
 
+  private MemberEntry entry(String name) {
+    return requireNonNull(all.get(name), name);
+  }
+
   private boolean isTaken(int rank) {
     return all.values().stream().anyMatch(member -> member.number() % RANK_LIMIT == rank);
   }
 
   /** Returns a member's rank, which keeps its term numbers distinct from those of other members. */
   public int rank(String name) {
-    return all.get(name).number() % RANK_LIMIT;
+    return entry(name).number() % RANK_LIMIT;
   }
 
   public Members withMemberRemoving(String name) {
-    return withEntry(name, all.get(name).withState(State.REMOVED), next);
+    return withEntry(name, entry(name).withState(State.REMOVED), next);
   }
 
   public Members without(String name) {
@@ -251,7 +258,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     Map<String, MemberEntry> others = new TreeMap<>(all);
     for (String name : names(State.NEW)) {
       if (voters.before() == null && voters.members().contains(name)) {
-        others.put(name, all.get(name).withState(State.MEMBER));
+        others.put(name, entry(name).withState(State.MEMBER));
       }
     }
     return new Members(others, next, twoNode);
@@ -271,7 +278,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   /** Returns a copy with an entry added or replaced, or removed if it is null. */
-  private Members withEntry(String name, MemberEntry entry, int nextNumber) {
+  private Members withEntry(String name, @Nullable MemberEntry entry, int nextNumber) {
     Map<String, MemberEntry> copy = new TreeMap<>(all);
     copy.compute(name, (key, old) -> entry);
     return new Members(copy, nextNumber, twoNode);

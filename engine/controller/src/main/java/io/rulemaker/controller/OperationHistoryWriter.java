@@ -22,6 +22,7 @@ import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the results that nodes report into the CIB status (L-20). */
 final class OperationHistoryWriter {
@@ -207,7 +208,7 @@ final class OperationHistoryWriter {
    * result must not replace the stop's pending entry, or the next leader would monitor a resource
    * that is stopping.
    */
-  private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
+  private static @Nullable TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
     return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
         .filter(entry -> entry.task() == Task.STOP && entry.isPending())

@@ -1,5 +1,7 @@
 package io.rulemaker.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the longest timeout among the operations of each resource. */
 final class OperationTimeouts {
@@ -24,8 +27,8 @@ final class OperationTimeouts {
    */
   private final Map<String, Long> longestMs = new HashMap<>();
 
-  private Element configuration;
-  private CibDocument document;
+  private @Nullable Element configuration;
+  private @Nullable CibDocument document;
 
   /** Returns the longest timeout of a resource in ms, which is at least the default timeout. */
   long longestMs(Element cib, String resource) {
@@ -91,11 +94,14 @@ final class OperationTimeouts {
   }
 
   private List<Element> resolved(Element parent, String tag) {
-    return parent.children(tag).stream().map(document::resolve).filter(Objects::nonNull).toList();
+    return parent.children(tag).stream()
+        .map(requireNonNull(document)::resolve)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Parses a timeout with the same upper limit as the scheduler; 0 if it is missing or invalid. */
-  private static long parseMs(String timeout) {
+  private static long parseMs(@Nullable String timeout) {
     return timeout == null ? 0 : Math.min(Integer.MAX_VALUE, Durations.timeout(timeout).orElse(0));
   }
 }

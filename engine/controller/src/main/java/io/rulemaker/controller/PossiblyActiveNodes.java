@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the nodes that may be running resources. The list is an attribute of the CIB root, so it
@@ -19,7 +20,7 @@ public final class PossiblyActiveNodes {
   private PossiblyActiveNodes() {}
 
   /** Returns the nodes listed in a CIB; empty if the CIB predates this attribute. */
-  public static Set<String> of(Element cib) {
+  public static Set<String> of(@Nullable Element cib) {
     return read(cib, NAMES);
   }
 
@@ -28,9 +29,9 @@ public final class PossiblyActiveNodes {
     return read(cib, STOPPED);
   }
 
-  private static Set<String> read(Element cib, String attribute) {
-    String names = cib == null ? null : cib.get(attribute);
-    return names == null || names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
+  private static Set<String> read(@Nullable Element cib, String attribute) {
+    String names = cib == null ? "" : cib.get(attribute, "");
+    return names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
   }
 
   public static void write(Element cib, Collection<String> names) {

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the votes of the connected members (L-33); policies determine how many are needed. */
 public final class QuorumCounter {
@@ -44,7 +45,7 @@ public final class QuorumCounter {
       boolean twoNode,
       boolean waitForAll,
       boolean autoTieBreaker,
-      String tieBreaker,
+      @Nullable String tieBreaker,
       long lastManStandingMs,
       boolean allowDownscale) {
     public Settings {
@@ -57,7 +58,7 @@ public final class QuorumCounter {
         boolean twoNode,
         boolean waitForAll,
         boolean autoTieBreaker,
-        String tieBreaker) {
+        @Nullable String tieBreaker) {
       this(
           members.stream().collect(Collectors.toMap(Function.identity(), member -> 1)),
           twoNode,

@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry in the recording of a controller's steps. The controller is deterministic, so a
@@ -84,7 +85,7 @@ public sealed interface Recording extends Message {
       List<Event> events,
       List<Decided> decisions,
       Ending ending,
-      Element disabledPolicies)
+      @Nullable Element disabledPolicies)
       implements Recording {
     public StepTaken {
       events = Require.copyOrEmpty(events, "events");

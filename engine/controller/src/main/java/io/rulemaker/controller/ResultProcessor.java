@@ -12,7 +12,6 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -171,11 +170,10 @@ final class ResultProcessor {
 
   /** Handles an action whose result did not arrive in time. */
   void handleTimeout(ControllerTimer timer, Step step) {
-    TransitionRun transition = controller.transition();
-    if (transition == null || controller.transitions() != timer.number()) {
+    if (!controller.isInTransition() || controller.transitions() != timer.number()) {
       return;
     }
-    GraphAction action = transition.underWay(timer.action());
+    GraphAction action = controller.transition().underWay(timer.action());
     if (action == null || starter.expireDeferred(action)) {
       return; // No result is outstanding.
     }
@@ -195,16 +193,15 @@ final class ResultProcessor {
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
   void abandon(String node) {
-    TransitionRun transition = controller.transition();
-    if (transition == null) {
+    if (!controller.isInTransition()) {
       return;
     }
-    for (GraphAction action : transition.underWay()) {
+    for (GraphAction action : controller.transition().underWay()) {
       boolean affected =
           action.isResourceOperation()
               && (node.equals(action.node()) || node.equals(action.receiver()));
       if (affected) {
-        transition.fail(action.id());
+        controller.transition().fail(action.id());
       }
     }
   }

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link Decision} that a leader needs to execute it. Unlike a decision, a plan has
@@ -187,7 +188,7 @@ public record TransitionPlan(
   }
 
   /** Returns the node with the given name, ignoring case, or null if there is none. */
-  public ObservedNode node(String name) {
+  public @Nullable ObservedNode node(@Nullable String name) {
     return name == null ? null : nodes.get(key(name));
   }
 

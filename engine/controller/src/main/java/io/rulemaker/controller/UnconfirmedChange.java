@@ -2,6 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration change that is reverted unless a client confirms it. It is stored as attributes
@@ -18,7 +19,7 @@ public record UnconfirmedChange(String before, String after, long untilMs) {
   private static final String UNTIL = "unconfirmed-until";
 
   /** Reads the change from the CIB root; empty if its attributes are missing or malformed. */
-  public static Optional<UnconfirmedChange> of(Element cib) {
+  public static Optional<UnconfirmedChange> of(@Nullable Element cib) {
     if (cib == null || cib.get(BEFORE) == null || cib.get(AFTER) == null) {
       return Optional.empty();
     }

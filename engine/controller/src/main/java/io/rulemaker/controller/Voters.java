@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members whose votes are expected (L-33). They are stored as attributes of the CIB root, so
@@ -17,7 +18,7 @@ import java.util.TreeSet;
  * @param before the previous voters, kept until a quorum has stored the change; null if no change
  *     is in progress
  */
-public record Voters(Set<String> members, Set<String> before) {
+public record Voters(Set<String> members, @Nullable Set<String> before) {
   private static final String NOW = "expected-voters";
   private static final String BEFORE = "expected-voters-before";
   private static final String WITNESS = "witness:";
@@ -28,7 +29,7 @@ public record Voters(Set<String> members, Set<String> before) {
   }
 
   /** Reads the voters from the CIB root; if it lists none, all members are voters. */
-  public static Voters of(Element cib, Set<String> all) {
+  public static Voters of(@Nullable Element cib, Set<String> all) {
     String now = cib == null ? null : cib.get(NOW);
     String before = cib == null ? null : cib.get(BEFORE);
     return new Voters(

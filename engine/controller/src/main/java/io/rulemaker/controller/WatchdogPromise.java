@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's promise to fence itself (L-32). Enabling watchdog fencing in the configuration is not
@@ -52,7 +53,7 @@ public record WatchdogPromise(long deviceMs, long lossDetectionMs) {
     return parse(state.attribute(ATTRIBUTE, /* forAgents= */ true));
   }
 
-  private static Optional<WatchdogPromise> parse(String value) {
+  private static Optional<WatchdogPromise> parse(@Nullable String value) {
     if (value == null || !value.matches("[0-9]{1,9}/[0-9]{1,9}")) {
       return Optional.empty();
     }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The CIB on which the controller bases its decisions, with the updates that events make to it:
@@ -58,7 +59,7 @@ final class WorkingCib {
   }
 
   /** Removes and returns the history saved before an action, or null if there is none. */
-  OperationHistory takeSavedHistory(TransitionKey key) {
+  @Nullable OperationHistory takeSavedHistory(TransitionKey key) {
     SavedHistory saved = savedHistories.remove(key);
     return saved == null ? null : saved.history();
   }
@@ -239,14 +240,14 @@ final class WorkingCib {
    *     probed
    * @return whether the node has newly joined, rather than remained a member across a leader change
    */
-  boolean join(String node, NodeState history, long nowSeconds) {
+  boolean join(String node, @Nullable NodeState history, long nowSeconds) {
     NodeState state = member(node);
     replaceHistory(state, history);
     return state.markJoined(history, nowSeconds);
   }
 
   /** Discards or replaces a node's history and attributes, but keeps its shutdown locks. */
-  private void replaceHistory(NodeState state, NodeState retained) {
+  private void replaceHistory(NodeState state, @Nullable NodeState retained) {
     List<OperationHistory> before = state.histories();
     status.forget(state);
     if (retained != null) {
@@ -302,7 +303,7 @@ final class WorkingCib {
     return state != null && state.hasJoined();
   }
 
-  void setAttribute(String node, String name, String value) {
+  void setAttribute(String node, String name, @Nullable String value) {
     nodeState(node).setAttribute(name, value);
     statusChanged();
   }

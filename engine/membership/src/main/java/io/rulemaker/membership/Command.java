@@ -7,6 +7,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A client request to a member. The member forwards commands that only the leader can execute. */
 public sealed interface Command extends Message {
@@ -19,7 +20,7 @@ public sealed interface Command extends Message {
   }
 
   /** Returns the node that this command changes, or null if it does not change a single node. */
-  default String targetNode() {
+  default @Nullable String targetNode() {
     if (this instanceof Dampen request) {
       return request.change().node();
     } else if (this instanceof FenceNow request) {
@@ -32,7 +33,7 @@ public sealed interface Command extends Message {
     return this instanceof SubmitEvent submitted ? nodeOf(submitted.event()) : null;
   }
 
-  private static String nodeOf(Event event) {
+  private static @Nullable String nodeOf(Event event) {
     if (event instanceof Event.AttributeChanged change) {
       return change.node();
     } else if (event instanceof Event.HistoryCleared cleared) {
@@ -83,12 +84,12 @@ public sealed interface Command extends Message {
    * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
    */
   record ChangeConfiguration(
-      String expected,
+      @Nullable String expected,
       Element configuration,
       String what,
       String origin,
       long undoAfterMs,
-      String written,
+      @Nullable String written,
       boolean forced,
       long adminEpoch)
       implements Command {
@@ -111,7 +112,8 @@ public sealed interface Command extends Message {
     }
 
     /** Creates a permanent change. */
-    public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
+    public ChangeConfiguration(
+        @Nullable String expected, Element configuration, String what, String origin) {
       this(expected, configuration, what, origin, 0, null, false, 0);
     }
 
@@ -216,7 +218,7 @@ public sealed interface Command extends Message {
    * @param action {@code off}, {@code reboot} or {@code on}
    * @param tag identifies the client in the log and the fencing history; may be null
    */
-  record FenceNow(String node, String action, String tag) implements Command {
+  record FenceNow(String node, String action, @Nullable String tag) implements Command {
     private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
 
     public FenceNow(String node, String action) {
@@ -238,7 +240,7 @@ public sealed interface Command extends Message {
    *
    * @param node null for all nodes
    */
-  record ClearFencingHistory(String node) implements Command {
+  record ClearFencingHistory(@Nullable String node) implements Command {
     public ClearFencingHistory {
       Require.nameOrNull(node, "node");
     }
@@ -314,7 +316,7 @@ public sealed interface Command extends Message {
    * @param version the version to return, {@code A.E} ({@code admin_epoch} and {@code epoch}); null
    *     to list all
    */
-  record GetVersions(String version) implements Command {
+  record GetVersions(@Nullable String version) implements Command {
     public GetVersions {
       Require.textOrNull(version, "version");
     }
@@ -328,8 +330,8 @@ public sealed interface Command extends Message {
    *     day
    * @param export whether to return the files of the incident's scenario instead of its report
    */
-  record GetIncidents(String incident, boolean export) implements Command {
-    public GetIncidents(String incident) {
+  record GetIncidents(@Nullable String incident, boolean export) implements Command {
+    public GetIncidents(@Nullable String incident) {
       this(incident, false);
     }
 

@@ -31,9 +31,9 @@ public record ConfigurationVersion(long adminEpoch, long writtenIn, long epoch, 
 
   /** Returns the version of a stored CIB. */
   public static ConfigurationVersion of(MemberDocument document) {
-    CibVersion version = CibVersion.of(document.cib());
+    CibVersion version = CibVersion.of(document.requireCib());
     long adminEpoch =
-        Integers.parse(document.cib().get(INITIAL_ADMIN_EPOCH)).orElse(version.adminEpoch());
+        Integers.parse(document.requireCib().get(INITIAL_ADMIN_EPOCH)).orElse(version.adminEpoch());
     return new ConfigurationVersion(
         adminEpoch, document.writtenIn(), version.epoch(), version.numUpdates());
   }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The inputs of a member. */
 public sealed interface MemberInput {
@@ -49,7 +50,8 @@ public sealed interface MemberInput {
    * @param compilerUnavailable whether the policy compiler itself failed, so that the file is not
    *     at fault
    */
-  record DecisionFailed(long requestId, String reason, String file, boolean compilerUnavailable)
+  record DecisionFailed(
+      long requestId, String reason, @Nullable String file, boolean compilerUnavailable)
       implements MemberInput {
     /** Creates a failure that names no policy file. */
     public DecisionFailed(long requestId, String reason) {
@@ -66,7 +68,10 @@ public sealed interface MemberInput {
    * @param problem why this node cannot use a configured or local policy, or null if it can
    */
   record PoliciesLoaded(
-      List<PolicySource> files, SortedMap<String, String> unreadable, int rules, String problem)
+      List<PolicySource> files,
+      SortedMap<String, String> unreadable,
+      int rules,
+      @Nullable String problem)
       implements MemberInput {
     public PoliciesLoaded {
       files = List.copyOf(files);
@@ -80,7 +85,7 @@ public sealed interface MemberInput {
   }
 
   /** The response to {@link MemberOutput.CheckPolicies}; the problem is null if there is none. */
-  record PoliciesChecked(long requestId, String problem) implements MemberInput {}
+  record PoliciesChecked(long requestId, @Nullable String problem) implements MemberInput {}
 
   /** The result of a background analysis of a {@link MemberOutput.SaveInput}. */
   record Analyzed(Reply.Findings findings) implements MemberInput {}

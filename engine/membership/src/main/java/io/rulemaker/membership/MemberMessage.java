@@ -7,12 +7,14 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.Reply.Findings;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages exchanged between members. {@code FenceNode}, {@code LetLeave} and the operations
@@ -39,7 +41,8 @@ public sealed interface MemberMessage extends Message {
    * @param members the member list of that configuration, as written by {@link
    *     io.rulemaker.controller.Members}; null if it has none
    */
-  record Hello(String instance, long votedTerm, ConfigurationVersion version, String members)
+  record Hello(
+      String instance, long votedTerm, ConfigurationVersion version, @Nullable String members)
       implements MemberMessage {
     public Hello {
       Require.term(votedTerm, "votedTerm");
@@ -125,8 +128,8 @@ public sealed interface MemberMessage extends Message {
   record FetchResponse(
       long number,
       VoteResponse vote,
-      Element cib,
-      StatusSnapshot status,
+      @Nullable Element cib,
+      @Nullable StatusSnapshot status,
       long acknowledged,
       List<Report> reports,
       List<String> pendingActions,
@@ -165,7 +168,7 @@ public sealed interface MemberMessage extends Message {
    * @param votedTerm the highest term in which the sender has voted, possibly for itself
    * @param leader the leader that the sender follows; null if none
    */
-  record VoteRejection(long term, long votedTerm, String leader, String reason)
+  record VoteRejection(long term, long votedTerm, @Nullable String leader, String reason)
       implements MemberMessage {
     public VoteRejection {
       Require.term(votedTerm, "votedTerm");
@@ -249,7 +252,7 @@ public sealed interface MemberMessage extends Message {
       long sentMs,
       String instance,
       long watchdogMs,
-      String policyProblem,
+      @Nullable String policyProblem,
       boolean recovering,
       boolean migrationTarget,
       long respondedMs)
@@ -305,7 +308,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /** Reports whether the sender persisted a configuration; the problem is null on success. */
-  record ReplicateResponse(long term, long number, String problem) implements MemberMessage {}
+  record ReplicateResponse(long term, long number, @Nullable String problem)
+      implements MemberMessage {}
 
   /**
    * Asks whether the receiver, which may run a different software version, can use new policies.
@@ -319,7 +323,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /** Answers {@link CheckPolicies}. The problem is null if the sender can use the policies. */
-  record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
+  record CheckPoliciesResponse(long term, long number, @Nullable String problem)
+      implements MemberMessage {}
 
   /** A full status snapshot, for a follower whose copy is missing or stale. */
   record FullStatus(StatusSnapshot status) implements MemberMessage {
@@ -365,13 +370,13 @@ public sealed interface MemberMessage extends Message {
       Element root,
       List<NodeChange> nodes,
       List<String> removedNodes,
-      Element tickets,
+      @Nullable Element tickets,
       List<ReportAck> acknowledgements,
-      List<String> notes,
-      List<Reply.Fencing> fencings,
+      @Nullable List<String> notes,
+      @Nullable List<Reply.Fencing> fencings,
       boolean settled,
-      Reply.Findings findings,
-      EventChanges events)
+      @Nullable Findings findings,
+      @Nullable EventChanges events)
       implements MemberMessage {
     public StatusUpdate {
       Require.present(root, "root");
@@ -403,7 +408,7 @@ public sealed interface MemberMessage extends Message {
    * @param instance the service instance that the leader has admitted there; null if there is none
    * @param validUntilMs the {@link Heartbeat#validUntilMs} of a heartbeat sent at the same time
    */
-  record Dispatch(Effect.PerformOperation action, String instance, long validUntilMs)
+  record Dispatch(Effect.PerformOperation action, @Nullable String instance, long validUntilMs)
       implements MemberMessage {
     public Dispatch {
       Require.present(action, "action");
@@ -436,7 +441,7 @@ public sealed interface MemberMessage extends Message {
    * @param targetInstance for a fencing, the instance that ran on the target when it began; null if
    *     unknown
    */
-  record Report(String instance, long number, Event event, String targetInstance)
+  record Report(String instance, long number, Event event, @Nullable String targetInstance)
       implements MemberMessage {
     public Report {
       Require.name(instance, "instance");
@@ -531,8 +536,8 @@ public sealed interface MemberMessage extends Message {
       long term,
       String instance,
       long acknowledged,
-      String noQuorumPolicy,
-      Boolean storageFencing,
+      @Nullable String noQuorumPolicy,
+      @Nullable Boolean storageFencing,
       boolean probed)
       implements MemberMessage {
     public RegisterExecutorResponse {
@@ -559,7 +564,7 @@ public sealed interface MemberMessage extends Message {
    */
   record NodeSnapshot(
       Element head,
-      Element attributes,
+      @Nullable Element attributes,
       List<Element> histories,
       long confirmedTerm,
       long confirmedNumber) {
@@ -604,7 +609,7 @@ public sealed interface MemberMessage extends Message {
    */
   record NodeChange(
       Element head,
-      Element attributes,
+      @Nullable Element attributes,
       List<Element> histories,
       List<String> removedHistories,
       long confirmedTerm,
@@ -635,12 +640,12 @@ public sealed interface MemberMessage extends Message {
       long number,
       Element root,
       List<NodeSnapshot> nodes,
-      Element tickets,
+      @Nullable Element tickets,
       List<ReportAck> acknowledgements,
       List<String> notes,
       List<Reply.Fencing> fencings,
       boolean settled,
-      Reply.Findings findings,
+      Findings findings,
       List<Element> events) {
     public StatusSnapshot {
       Require.present(root, "root");
@@ -648,7 +653,7 @@ public sealed interface MemberMessage extends Message {
       acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      findings = findings == null ? Reply.Findings.NONE : findings;
+      findings = findings == null ? Findings.NONE : findings;
       events = Require.copyOrEmpty(events, "events");
     }
 

@@ -16,6 +16,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
@@ -24,7 +25,7 @@ public sealed interface MemberOutput {
    * Returns the input to deliver if this output cannot be executed, or null if the output expects
    * no response.
    */
-  default MemberInput failureInput(String reason) {
+  default @Nullable MemberInput failureInput(String reason) {
     return null;
   }
 
@@ -93,7 +94,7 @@ public sealed interface MemberOutput {
    *
    * @param proposed the CIB whose devices to use; null for the stored one
    */
-  record Fence(Effect.FenceNode action, Element proposed) implements MemberOutput {
+  record Fence(Effect.FenceNode action, @Nullable Element proposed) implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
       FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, reason, null);

@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The replies to clients. */
 public sealed interface Reply extends Message {
@@ -84,12 +85,12 @@ public sealed interface Reply extends Message {
    */
   record State(
       String node,
-      String leader,
+      @Nullable String leader,
       long term,
       boolean quorate,
       List<String> members,
       boolean settled,
-      Element cib,
+      @Nullable Element cib,
       List<String> notes,
       List<Fencing> fencings,
       List<PeerLink> links,
@@ -112,12 +113,12 @@ public sealed interface Reply extends Message {
     /** Creates a state without links, policies, findings, voting details or near misses. */
     public State(
         String node,
-        String leader,
+        @Nullable String leader,
         long term,
         boolean quorate,
         List<String> members,
         boolean settled,
-        Element cib,
+        @Nullable Element cib,
         List<String> notes,
         List<Fencing> fencings) {
       this(
@@ -227,10 +228,11 @@ public sealed interface Reply extends Message {
    * @param causes the causes of the latest decisions; null if unknown or withheld
    * @param withheld whether the client may not read the results
    */
-  record Findings(AnalysisResult survival, AnalysisResult causes, boolean withheld) {
+  record Findings(
+      @Nullable AnalysisResult survival, @Nullable AnalysisResult causes, boolean withheld) {
     public static final Findings NONE = new Findings(null);
 
-    public Findings(AnalysisResult survival) {
+    public Findings(@Nullable AnalysisResult survival) {
       this(survival, null, false);
     }
 
@@ -314,11 +316,11 @@ public sealed interface Reply extends Message {
    */
   record StoredVersion(
       String version,
-      String written,
+      @Nullable String written,
       String origin,
       String what,
       List<PolicySource> policies,
-      Element configuration) {
+      @Nullable Element configuration) {
     public StoredVersion {
       Require.present(version, "version");
       policies = Require.copyOrEmpty(policies, "policies");
@@ -345,9 +347,9 @@ public sealed interface Reply extends Message {
       String outcome,
       String detail,
       long tookMs,
-      String deviceDigest,
-      String instance,
-      WatchdogWait watchdogWait,
+      @Nullable String deviceDigest,
+      @Nullable String instance,
+      @Nullable WatchdogWait watchdogWait,
       boolean fellBack) {
     /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
     public enum WatchdogWait {

@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.SelfFencing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
@@ -17,7 +18,7 @@ public final class StepHeartbeats {
   /** The maximum duration of a step before it is considered hung, in ms. */
   static final long MAX_STEP_DURATION_MS = 20_000;
 
-  private MemberMessage.Heartbeat last;
+  private MemberMessage.@Nullable Heartbeat last;
   private long startedMs;
   private boolean busy;
   private boolean selfFences;
@@ -55,7 +56,7 @@ public final class StepHeartbeats {
    * @return null if no step is running, the step hangs, the member is not the leader, or the
    *     cluster relies on watchdogs
    */
-  public synchronized Message due(long nowMs) {
+  public synchronized @Nullable Message due(long nowMs) {
     boolean hangs = nowMs - startedMs > MAX_STEP_DURATION_MS;
     // A copy does not renew a follower's lease, because it echoes no new response. It would only
     // delay the election that must end before the followers' watchdogs expire.

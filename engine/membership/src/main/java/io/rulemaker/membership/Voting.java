@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.cib.value.Require;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The voting status as seen by one member.
@@ -9,7 +10,7 @@ import java.util.List;
  * @param recovering the connected members that have no vote until they have caught up
  * @param witness how the witness would respond to this member; null if there is no witness
  */
-public record Voting(List<String> recovering, WitnessVerdict witness) {
+public record Voting(List<String> recovering, @Nullable WitnessVerdict witness) {
   /** The default: no recovering members and no information about a witness. */
   public static final Voting NONE = new Voting(List.of(), null);
 

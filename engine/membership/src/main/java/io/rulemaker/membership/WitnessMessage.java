@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.Message;
+import org.jspecify.annotations.Nullable;
 
 /** The messages between members and their witness, sent over dedicated connections. */
 public sealed interface WitnessMessage extends Message {
@@ -23,9 +24,9 @@ public sealed interface WitnessMessage extends Message {
       long term,
       long leaseMs,
       ConfigurationVersion version,
-      ConfigurationVersion minVersion,
+      @Nullable ConfigurationVersion minVersion,
       long sentMs,
-      String stopDigest)
+      @Nullable String stopDigest)
       implements WitnessMessage {
     /** Special term value that queries the witness's state without requesting its vote. */
     public static final long POLL = 0;
@@ -56,12 +57,12 @@ public sealed interface WitnessMessage extends Message {
       String witness,
       long term,
       long sentMs,
-      Refusal refusal,
+      @Nullable Refusal refusal,
       long votedTerm,
-      String holder,
+      @Nullable String holder,
       long heldMs,
       ConfigurationVersion minVersion,
-      String stopDigest)
+      @Nullable String stopDigest)
       implements WitnessMessage {
     public WitnessVoteResponse {
       Require.name(witness, "witness");

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines what one user may read and change (L-37). An element without a permission of its own
@@ -27,9 +28,9 @@ public final class AccessControl {
   private static final Set<String> EXEMPT_USERS = Set.of("root", "hacluster");
 
   private final List<AclPermission> permissions;
-  private Element document;
+  private @Nullable Element document;
   private int revision;
-  private Map<Element, Kind> grants;
+  private Map<Element, Kind> grants = Map.of();
 
   private AccessControl(List<AclPermission> permissions) {
     this.permissions = permissions;
@@ -108,7 +109,8 @@ public final class AccessControl {
     return Optional.ofNullable(readable(cib, Kind.DENY, granted(cib)));
   }
 
-  private static Element readable(Element element, Kind inherited, Map<Element, Kind> granted) {
+  private static @Nullable Element readable(
+      Element element, Kind inherited, Map<Element, Kind> granted) {
     Kind kind = granted.getOrDefault(element, inherited);
     List<Element> children =
         element.children().stream()
@@ -143,7 +145,7 @@ public final class AccessControl {
         restore(before, after, Kind.DENY, granted(before), new ElementMatcher()));
   }
 
-  private static String restore(
+  private static @Nullable String restore(
       Element before,
       Element after,
       Kind inherited,
@@ -225,7 +227,7 @@ public final class AccessControl {
     return section != null && mayWrite(cib, section);
   }
 
-  private static Element sectionOf(Element cib) {
+  private static @Nullable Element sectionOf(Element cib) {
     Element configuration = cib.child("configuration");
     return configuration == null ? null : configuration.child("acls");
   }

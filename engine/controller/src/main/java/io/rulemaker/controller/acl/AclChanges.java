@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds unauthorized changes between two versions of the CIB. A change must be permitted in both
@@ -24,7 +25,8 @@ final class AclChanges {
   }
 
   /** Returns the path of the first element that was changed without permission, or null. */
-  String refused(Element before, Element after, Kind inheritedBefore, Kind inheritedAfter) {
+  @Nullable String refused(
+      Element before, Element after, Kind inheritedBefore, Kind inheritedAfter) {
     Kind kindBefore = grantedBefore.getOrDefault(before, inheritedBefore);
     Kind kindAfter = grantedAfter.getOrDefault(after, inheritedAfter);
     boolean writable = kindBefore.mayWrite() && kindAfter.mayWrite();
@@ -59,7 +61,7 @@ final class AclChanges {
    * Checks a new element. A meta attribute set that has only an ID and no permission of its own may
    * be created in order to hold values that the user may write.
    */
-  private String checkAddition(Element added, Kind inherited) {
+  private @Nullable String checkAddition(Element added, Kind inherited) {
     boolean holdsValues =
         !isExplicitlyDenied(added)
             && added.is("meta_attributes")
@@ -94,7 +96,7 @@ final class AclChanges {
   }
 
   /** Returns the path of the first element in a subtree that is not writable, or null. */
-  private static String checkSubtreeWritable(
+  private static @Nullable String checkSubtreeWritable(
       Element element, Kind inherited, Map<Element, Kind> granted) {
     Kind kind = granted.getOrDefault(element, inherited);
     if (!kind.mayWrite()) {

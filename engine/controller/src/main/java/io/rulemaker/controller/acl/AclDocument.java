@@ -5,6 +5,7 @@ import io.rulemaker.cib.XPathSearch;
 import java.util.Collection;
 import java.util.regex.Pattern;
 import javax.xml.xpath.XPathExpressionException;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the elements of a CIB that an ACL permission selects, by ID, tag or XPath. */
 final class AclDocument {
@@ -26,7 +27,7 @@ final class AclDocument {
               + "|(?<![\\w.-])(?:\\.|(?!(?:and|or|div|mod)\\z)[A-Za-z_][\\w.-]*+(?<!-)))\\z");
 
   private final Element cib;
-  private XPathSearch search;
+  private @Nullable XPathSearch search;
 
   AclDocument(Element cib) {
     this.cib = cib;
@@ -41,7 +42,7 @@ final class AclDocument {
   }
 
   /** Returns the elements that have the given tag and attribute. A null attribute matches all. */
-  Collection<Element> ofType(String tag, String attribute) {
+  Collection<Element> ofType(String tag, @Nullable String attribute) {
     return cib.findAll(element -> element.is(tag) && (attribute == null || element.has(attribute)));
   }
 

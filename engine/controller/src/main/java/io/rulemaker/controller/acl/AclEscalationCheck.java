@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects privilege escalation through elements that a user is allowed to write. A change escalates
@@ -35,7 +36,7 @@ final class AclEscalationCheck {
    * Whether the user can read all elements that a key denotes. A key identifies either the target
    * of an {@code id-ref} or the nvpairs with a given name.
    */
-  private Map<String, Boolean> visibility;
+  private final Map<String, Boolean> visibility = new HashMap<>();
 
   /** Creates a check; {@code granted} holds the permissions in the changed CIB. */
   AclEscalationCheck(Element before, Element after, Map<Element, Kind> granted) {
@@ -45,7 +46,7 @@ final class AclEscalationCheck {
   }
 
   /** Returns the path of the first element that would escalate the user's privileges, or null. */
-  String findEscalation() {
+  @Nullable String findEscalation() {
     if (!same(sections(before, "acls"), sections(after, "acls"))) {
       return "/cib/configuration/acls";
     }
@@ -215,8 +216,7 @@ final class AclEscalationCheck {
    * as hidden, so that the response does not reveal whether an element exists.
    */
   private boolean canReadReferences(Element element) {
-    if (visibility == null) {
-      visibility = new HashMap<>();
+    if (visibility.isEmpty()) {
       indexVisibility(after, Kind.DENY);
     }
     String source =

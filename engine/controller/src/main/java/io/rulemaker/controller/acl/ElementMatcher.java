@@ -1,11 +1,14 @@
 package io.rulemaker.controller.acl;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the counterpart of an element in another version of its document. Elements match by tag and
@@ -18,7 +21,7 @@ final class ElementMatcher {
   private final Map<Element, String> positions = new IdentityHashMap<>();
 
   /** Returns the child of {@code among} that corresponds to {@code child}, or null. */
-  Element match(Element child, Element among) {
+  @Nullable Element match(Element child, Element among) {
     return of(among).get(key(child));
   }
 
@@ -34,7 +37,7 @@ final class ElementMatcher {
   }
 
   /** Returns the counterpart of an element in another document; null if there is none. */
-  Element counterpart(Element element, Element root) {
+  @Nullable Element counterpart(Element element, Element root) {
     if (element.parent() == null) {
       return root;
     }
@@ -49,7 +52,7 @@ final class ElementMatcher {
     if (!positions.containsKey(child)) {
       of(child.parent());
     }
-    return positions.get(child);
+    return requireNonNull(positions.get(child));
   }
 
   private Map<String, Element> of(Element parent) {

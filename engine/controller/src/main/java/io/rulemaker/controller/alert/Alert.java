@@ -4,6 +4,7 @@ import io.rulemaker.controller.port.AlertEvent;
 import io.rulemaker.controller.port.AlertEvent.Kind;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An alert agent for one recipient (L-36): a user-supplied program that is run for selected events.
@@ -20,7 +21,7 @@ import java.util.Set;
 public record Alert(
     String id,
     String path,
-    String recipient,
+    @Nullable String recipient,
     long timeoutMs,
     String timestampFormat,
     Set<Kind> kinds,

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the alerts of a configuration (L-36). */
 public final class AlertReader {
@@ -61,7 +62,7 @@ public final class AlertReader {
     recipients.forEach(recipient -> add(alert, recipient));
   }
 
-  private void add(Element alert, Element recipient) {
+  private void add(Element alert, @Nullable Element recipient) {
     Map<String, String> meta = merged(recipient, alert, "meta_attributes");
     if (!Booleans.parse(meta.get("enabled")).orElse(true)) {
       return;
@@ -80,7 +81,7 @@ public final class AlertReader {
   }
 
   /** Merges the settings of a recipient and its alert. The recipient's settings take precedence. */
-  private Map<String, String> merged(Element recipient, Element alert, String tag) {
+  private Map<String, String> merged(@Nullable Element recipient, Element alert, String tag) {
     Map<String, String> values = new LinkedHashMap<>();
     NvSets.merge(cluster, recipient, tag, RuleInput.none(), values, null);
     NvSets.merge(cluster, alert, tag, RuleInput.none(), values, null);

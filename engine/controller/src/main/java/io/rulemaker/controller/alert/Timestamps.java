@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats times with the {@code date(1)} directives used by the {@code timestamp-format} of alerts
@@ -49,7 +50,7 @@ public final class Timestamps {
   }
 
   /** Returns the text of a conversion in the C locale; null if the conversion is unknown. */
-  private static String convert(String letter, ZonedDateTime time) {
+  private static @Nullable String convert(String letter, ZonedDateTime time) {
     int weekday = time.getDayOfWeek().getValue();
     return switch (letter) {
       case "c" -> format("%a %b %e %T %Y", time);

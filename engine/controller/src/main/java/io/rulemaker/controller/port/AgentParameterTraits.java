@@ -2,6 +2,7 @@ package io.rulemaker.controller.port;
 
 import io.rulemaker.cib.value.Require;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameter properties from an agent's metadata that the operation history records (L-25).
@@ -10,7 +11,7 @@ import java.util.List;
  *     reload, so that every change requires one
  * @param secret the parameters whose values must not be displayed
  */
-public record AgentParameterTraits(List<String> restarting, List<String> secret) {
+public record AgentParameterTraits(@Nullable List<String> restarting, List<String> secret) {
   public AgentParameterTraits {
     restarting = restarting == null ? null : Require.all(restarting, "restarting");
     secret = Require.all(secret, "secret");

@@ -2,6 +2,7 @@ package io.rulemaker.controller.port;
 
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event for alert agents (L-36).
@@ -31,7 +32,7 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
   }
 
   /** Returns the attribute name of an attribute event, or null for other kinds. */
-  public String attribute() {
+  public @Nullable String attribute() {
     return variables.get("attribute_name");
   }
 }

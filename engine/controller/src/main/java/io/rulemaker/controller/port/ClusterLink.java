@@ -2,6 +2,7 @@ package io.rulemaker.controller.port;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The authenticated, encrypted transport to the other nodes. It delivers membership views and
@@ -90,12 +91,12 @@ public interface ClusterLink extends AutoCloseable {
 
     private boolean temporary;
 
-    public LinkException(String message, Throwable cause) {
+    public LinkException(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
 
     /** Creates a failure that can end without a change to the node's configuration. */
-    public static LinkException temporary(String message, Throwable cause) {
+    public static LinkException temporary(String message, @Nullable Throwable cause) {
       LinkException failure = new LinkException(message, cause);
       failure.temporary = true;
       return failure;

@@ -1,6 +1,7 @@
 package io.rulemaker.controller.port;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Local persistent storage for a member's durable state (L-10). */
 public interface ConfigurationStore {
@@ -23,7 +24,7 @@ public interface ConfigurationStore {
   final class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public StoreException(String message, Throwable cause) {
+    public StoreException(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
   }

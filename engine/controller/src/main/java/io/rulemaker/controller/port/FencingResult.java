@@ -2,6 +2,7 @@ package io.rulemaker.controller.port;
 
 import io.rulemaker.cib.value.Require;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a fencing operation.
@@ -12,7 +13,8 @@ import java.util.List;
  * @param remaining after a failure, the devices that another node has to run. For {@code off} and
  *     {@code reboot}, these are the devices whose agent must run on the target node itself
  */
-public record FencingResult(Outcome outcome, String reason, String device, List<String> remaining) {
+public record FencingResult(
+    Outcome outcome, String reason, @Nullable String device, List<String> remaining) {
   /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
@@ -28,7 +30,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   }
 
   /** Creates a result with no remaining devices for other nodes to run. */
-  public FencingResult(Outcome outcome, String reason, String device) {
+  public FencingResult(Outcome outcome, String reason, @Nullable String device) {
     this(outcome, reason, device, List.of());
   }
 
@@ -55,7 +57,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
    * If this attempt succeeded after another device had failed, returns a copy whose reason reports
    * that failure. Otherwise returns this result.
    */
-  public FencingResult after(FencingResult earlier) {
+  public FencingResult after(@Nullable FencingResult earlier) {
     if (!succeeded() || earlier == null || earlier.device == null || earlier.byWatchdog()) {
       return this;
     }

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Task;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A resource instance that may be active on a node. {@link #after} defines its whole lifecycle, for
@@ -18,11 +19,11 @@ import io.rulemaker.cib.value.Task;
  */
 public record Hold(
     String resource,
-    AgentId agent,
+    @Nullable AgentId agent,
     boolean promoted,
     State state,
-    String migrationTarget,
-    String action) {
+    @Nullable String migrationTarget,
+    @Nullable String action) {
   /** The evidence that an instance is active. */
   public enum State {
     /** An operation was inconclusive, but nothing has started or found the instance. */
@@ -42,12 +43,12 @@ public record Hold(
   }
 
   /** Returns a hold that no agent has confirmed. */
-  public static Hold possible(String resource, AgentId agent, boolean promoted) {
+  public static Hold possible(String resource, @Nullable AgentId agent, boolean promoted) {
     return new Hold(resource, agent, promoted, State.SUSPECTED, null, null);
   }
 
   /** Returns the hold that an activation creates before its result is known. */
-  public static Hold of(OperationRequest request, String action) {
+  public static Hold of(OperationRequest request, @Nullable String action) {
     String target = request.is(Task.MIGRATE_TO) ? request.meta().get("migrate_target") : null;
     return new Hold(
         request.resource(),
@@ -59,14 +60,17 @@ public record Hold(
   }
 
   /** Returns a finished hold that is at least as strong as this one and an older one, if any. */
-  public Hold mergedWith(Hold older) {
-    boolean keepsState =
-        older != null
-            && (state == State.SUSPECTED
-                || (state == State.STARTED && older.state == State.CONFIRMED));
-    boolean eitherPromoted = promoted || (older != null && older.promoted);
+  public Hold mergedWith(@Nullable Hold older) {
+    Hold base = older == null ? this : older;
+    boolean keeps =
+        state == State.SUSPECTED || (state == State.STARTED && base.state == State.CONFIRMED);
     return new Hold(
-        resource, agent, eitherPromoted, keepsState ? older.state : state, migrationTarget, null);
+        resource,
+        agent,
+        promoted || base.promoted,
+        keeps ? base.state : state,
+        migrationTarget,
+        null);
   }
 
   private Hold with(State other) {
@@ -74,7 +78,8 @@ public record Hold(
   }
 
   /** Returns the hold after an operation has run. Null stands for an instance that is not held. */
-  public static Hold after(Hold before, OperationRequest request, OperationResult result) {
+  public static @Nullable Hold after(
+      @Nullable Hold before, OperationRequest request, OperationResult result) {
     boolean succeeded = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
     Hold attempt = of(request, null);
     Hold failure = result.cannotRun() ? attempt.with(State.SUSPECTED) : attempt;
@@ -89,7 +94,8 @@ public record Hold(
   }
 
   /** A recurring monitor can add a hold, but never releases one. */
-  private static Hold afterMonitor(Hold before, OperationRequest request, OperationResult result) {
+  private static @Nullable Hold afterMonitor(
+      @Nullable Hold before, OperationRequest request, OperationResult result) {
     int code = result.exitCode();
     if (result.showsActive()) {
       boolean promoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
@@ -100,11 +106,10 @@ public record Hold(
     } else if (result.status() == ExecutionStatus.DONE && code == ExitCode.NOT_RUNNING) {
       return null;
     }
-    boolean ran = before != null && before.state != State.SUSPECTED;
-    if (result.cannotRun()) {
-      return ran ? before.with(State.DOUBTFUL) : null;
+    Hold unknown = possible(request.resource(), request.agent(), true);
+    if (before == null || before.state == State.SUSPECTED) {
+      return result.cannotRun() ? null : unknown;
     }
-    return possible(request.resource(), request.agent(), true)
-        .with(ran ? State.STARTED : State.SUSPECTED);
+    return result.cannotRun() ? before.with(State.DOUBTFUL) : unknown.with(State.STARTED);
   }
 }

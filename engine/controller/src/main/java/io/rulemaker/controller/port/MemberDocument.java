@@ -1,6 +1,9 @@
 package io.rulemaker.controller.port;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that a member persists on disk.
@@ -12,9 +15,10 @@ import io.rulemaker.cib.Element;
  * @param recovering whether the member may have lost persisted promises or changes; if true, its
  *     vote does not count until it has caught up
  */
-public record MemberDocument(long promised, long writtenIn, Element cib, boolean recovering) {
+public record MemberDocument(
+    long promised, long writtenIn, @Nullable Element cib, boolean recovering) {
   /** Creates the state of a member that is not recovering. */
-  public MemberDocument(long promised, long writtenIn, Element cib) {
+  public MemberDocument(long promised, long writtenIn, @Nullable Element cib) {
     this(promised, writtenIn, cib, false);
   }
 
@@ -25,5 +29,10 @@ public record MemberDocument(long promised, long writtenIn, Element cib, boolean
   /** Returns a copy marked as recovering, to be stored when restoring from a backup. */
   public MemberDocument restored() {
     return new MemberDocument(promised, writtenIn, cib, true);
+  }
+
+  /** Returns the CIB of a running member, which always has one. */
+  public Element requireCib() {
+    return requireNonNull(cib, "cib");
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.controller.port;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Require;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The raw result of an operation, not yet classified as success or failure.
@@ -20,7 +21,7 @@ public record OperationResult(
     String exitReason,
     String output,
     long execTimeMs,
-    AgentParameterTraits traits,
+    @Nullable AgentParameterTraits traits,
     long endedMs) {
   private static final String NOT_RUN_YET = "the first run is delayed";
 
@@ -105,7 +106,7 @@ public record OperationResult(
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, traits, ms);
   }
 
-  public OperationResult withTraits(AgentParameterTraits known) {
+  public OperationResult withTraits(@Nullable AgentParameterTraits known) {
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known, endedMs);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.controller.port;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state of one network link to another member. Links are reported for members that are
  * disconnected or have several links.
@@ -12,7 +14,7 @@ package io.rulemaker.controller.port;
  * @param obstacle why the member is not connected at all; null if it is connected
  */
 public record PeerLink(
-    String node, int number, String address, boolean up, long sinceMs, String obstacle) {
+    String node, int number, String address, boolean up, long sinceMs, @Nullable String obstacle) {
 
   /** The name used for the witness, which is not a member. */
   public static final String WITNESS = "witness";

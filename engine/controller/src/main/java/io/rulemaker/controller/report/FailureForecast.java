@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The predicted consequences of a failure.
@@ -31,8 +32,8 @@ public record FailureForecast(
     List<String> degraded,
     List<String> multipleActive,
     List<String> unfenceable,
-    String remedy,
-    String advice,
+    @Nullable String remedy,
+    @Nullable String advice,
     List<Cause> causes)
     implements Comparable<FailureForecast> {
 
@@ -64,7 +65,7 @@ public record FailureForecast(
         causes);
   }
 
-  public FailureForecast withRemedy(String command) {
+  public FailureForecast withRemedy(@Nullable String command) {
     return new FailureForecast(
         failure,
         stopped,

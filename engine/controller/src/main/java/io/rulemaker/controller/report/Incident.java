@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failure and its consequences, or an operator change that unintentionally took services down. An
@@ -39,7 +40,7 @@ public record Incident(
     List<TimelineEvent> decisions,
     String longestStep,
     String blocker,
-    String remedy) {
+    @Nullable String remedy) {
 
   /** Events at most this many milliseconds apart belong to the same incident. */
   public static final long QUIET_MS = 10_000;
@@ -120,7 +121,7 @@ public record Incident(
     }
   }
 
-  public Incident withRemedy(String command) {
+  public Incident withRemedy(@Nullable String command) {
     return new Incident(
         id,
         fromMs,

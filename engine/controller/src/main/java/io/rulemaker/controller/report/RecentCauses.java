@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The causes of the leader's latest decisions, which it publishes to all members.
@@ -42,7 +43,7 @@ public record RecentCauses(List<Explained> decisions) implements AnalysisResult 
   }
 
   /** Returns the causes in a published result, which may be null. */
-  public static RecentCauses of(AnalysisResult published) {
+  public static RecentCauses of(@Nullable AnalysisResult published) {
     return published instanceof RecentCauses recent ? recent : NONE;
   }
 

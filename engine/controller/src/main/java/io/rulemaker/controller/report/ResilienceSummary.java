@@ -8,6 +8,7 @@ import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of the failures that a cluster survives.
@@ -79,7 +80,7 @@ public record ResilienceSummary(
    * Returns a command that would reduce the impact if the named node loses power or the named
    * resource fails; null if none is known.
    */
-  public String remedyFor(String subject) {
+  public @Nullable String remedyFor(String subject) {
     Set<String> names =
         Set.of("node " + subject + " loses power", "resource " + subject + " fails once");
     return forecasts.stream()

@@ -1,8 +1,9 @@
 package io.rulemaker.controller.report;
 
 import io.rulemaker.cib.value.Require;
-import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.QuorumCounter.Settings;
 import io.rulemaker.scheduler.config.LossDetection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Properties of a running cluster that are not stored in the CIB.
@@ -12,8 +13,7 @@ import io.rulemaker.scheduler.config.LossDetection;
  * @param fencingMs the duration of a fencing operation, in ms
  * @param quorum the members' quorum settings; null for the defaults of a new cluster
  */
-public record RuntimeFacts(
-    int links, long detectionMs, long fencingMs, QuorumCounter.Settings quorum) {
+public record RuntimeFacts(int links, long detectionMs, long fencingMs, @Nullable Settings quorum) {
   /** Typical values, used when no running cluster can be queried. */
   public static final RuntimeFacts UNKNOWN =
       new RuntimeFacts(0, LossDetection.DEFAULT.ms(), 5_000, null);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends to the event history of a working CIB, and limits the size of that history.
@@ -88,7 +89,7 @@ final class EventHistory {
 
   private void evict(Type type, int maxEarlierEntries) {
     Map<String, Deque<RecordedEvent>> ofType = subjects(type);
-    while (sizes.get(type) - ofType.size() > maxEarlierEntries) {
+    while (sizes.getOrDefault(type, 0) - ofType.size() > maxEarlierEntries) {
       removeOldest(Collections.max(ofType.values(), EVICTION_PRIORITY));
     }
   }
@@ -116,7 +117,7 @@ final class EventHistory {
   }
 
   /** Returns the latest entry of any of the given types for a resource or node, or null. */
-  RecordedEvent latest(String subject, Type... types) {
+  @Nullable RecordedEvent latest(String subject, Type... types) {
     RecordedEvent latest = null;
     for (Type type : types) {
       Deque<RecordedEvent> entries = subjects(type).get(subject);

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records cluster events in the event history of a working CIB, and recognizes moves and failovers.
@@ -109,7 +110,7 @@ public final class EventRecorder {
     add(Type.NODE_FENCED, node, "", "", false);
   }
 
-  private Type membership(String node) {
+  private @Nullable Type membership(String node) {
     RecordedEvent last = history.latest(node, Type.NODE_JOINED, Type.NODE_LEFT, Type.NODE_LOST);
     return last == null ? null : last.type();
   }
@@ -170,7 +171,8 @@ public final class EventRecorder {
     }
   }
 
-  private void started(String resource, String node, boolean anonymous, String migratedFrom) {
+  private void started(
+      String resource, String node, boolean anonymous, @Nullable String migratedFrom) {
     RecordedEvent before = history.latest(resource, Type.START, Type.STOP, Type.RESOURCE_LOST);
     add(Type.START, node, resource, "", false);
     if (migratedFrom != null) {
@@ -258,7 +260,12 @@ public final class EventRecorder {
   }
 
   private void add(
-      Type type, String node, String resource, String detail, boolean failover, Failure failure) {
+      Type type,
+      String node,
+      String resource,
+      String detail,
+      boolean failover,
+      @Nullable Failure failure) {
     long quorateTerm = Booleans.isTrue(cib.get("have-quorum")) ? term : 0;
     history.add(
         new RecordedEvent(type, nowMs, node, resource, detail, failover, quorateTerm, failure));

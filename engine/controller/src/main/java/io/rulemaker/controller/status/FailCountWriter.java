@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes fail counts as transient attributes (SO-36). */
 public final class FailCountWriter {
@@ -54,7 +55,7 @@ public final class FailCountWriter {
   }
 
   /** Returns the fail count incremented by one. Null means no previous failures. */
-  public static String incrementCount(String old) {
+  public static String incrementCount(@Nullable String old) {
     if (old == null) {
       return "1";
     }

@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes operations to the operation history of resources (SO-33 steps 2 to 7). */
 public final class HistoryWriter {
@@ -48,7 +49,7 @@ public final class HistoryWriter {
    * Looks up a resource's history by display name, then by resource id. Returns null if neither
    * lookup finds exactly one history.
    */
-  private OperationHistory existing(NodeState nodeState, String shownName, String id) {
+  private @Nullable OperationHistory existing(NodeState nodeState, String shownName, String id) {
     List<OperationHistory> found = document.histories(nodeState, shownName);
     if (found.size() != 1) {
       found = document.histories(nodeState, id);
@@ -69,7 +70,7 @@ public final class HistoryWriter {
     return history;
   }
 
-  private static long lastCallId(OperationHistory history) {
+  private static long lastCallId(@Nullable OperationHistory history) {
     List<HistoryEntry> entries = history == null ? List.of() : history.entries();
     return entries.stream().mapToLong(HistoryEntry::callId).reduce(0, Math::max);
   }

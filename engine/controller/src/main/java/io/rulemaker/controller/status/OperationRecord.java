@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
 import io.rulemaker.scheduler.model.AgentName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An executed operation, as recorded in the history (SO-33).
@@ -24,11 +25,11 @@ public record OperationRecord(
     long intervalMs,
     int expectedExitCode,
     String node,
-    ParameterDigest digest,
-    String migrationSource,
-    String migrationTarget,
-    String notifyType,
-    String notifyTask,
+    @Nullable ParameterDigest digest,
+    @Nullable String migrationSource,
+    @Nullable String migrationTarget,
+    @Nullable String notifyType,
+    @Nullable String notifyTask,
     Ending ending) {
 
   /** The execution status of an operation that is in progress (L-21). */
@@ -48,9 +49,9 @@ public record OperationRecord(
       String exitReason,
       int status,
       long execTimeMs,
-      String transitionKey,
+      @Nullable String transitionKey,
       long atSeconds,
-      AgentParameterTraits traits) {
+      @Nullable AgentParameterTraits traits) {
 
     /** Creates a simulated result with an execution time of zero. */
     public static Ending simulated(int exitCode, String exitReason, long atSeconds) {
@@ -64,7 +65,11 @@ public record OperationRecord(
   }
 
   /** A resource id and its agent; the provider is null if the class has none. */
-  public record Agent(String resource, String agentClass, String provider, String type) {
+  public record Agent(
+      String resource,
+      @Nullable String agentClass,
+      @Nullable String provider,
+      @Nullable String type) {
 
     /** Returns whether the agent's class is known, and it has a provider if one is required. */
     boolean isValid() {

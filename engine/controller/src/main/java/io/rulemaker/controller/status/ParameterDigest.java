@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameter digests of an operation, as recorded in the history (SO-33 step 6, AC-26, L-25).
@@ -23,7 +24,11 @@ import java.util.TreeMap;
  *     parameters
  */
 public record ParameterDigest(
-    String all, String restarting, String restartDigest, String secret, String secureDigest) {
+    String all,
+    @Nullable String restarting,
+    @Nullable String restartDigest,
+    @Nullable String secret,
+    @Nullable String secureDigest) {
   /** Wraps an existing digest of all parameters; the other digests are null. */
   public static ParameterDigest known(String all) {
     return new ParameterDigest(all, null, null, null, null);
@@ -38,7 +43,10 @@ public record ParameterDigest(
    * @param traits the parameter properties that the agent declares; null if unknown
    */
   public static ParameterDigest of(
-      Map<String, String> given, boolean recurring, String timeout, AgentParameterTraits traits) {
+      Map<String, String> given,
+      boolean recurring,
+      @Nullable String timeout,
+      @Nullable AgentParameterTraits traits) {
     SortedMap<String, String> parameters = new TreeMap<>(given);
     parameters.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     if (recurring && timeout != null) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Write access to the status section of a working CIB. Finds or creates node states, resource
@@ -26,7 +27,7 @@ public final class StatusDocument {
   private final Set<String> removed = new LinkedHashSet<>();
 
   /** The ids of the histories in which a live migration was recorded; null until first needed. */
-  private Set<String> migrated;
+  private @Nullable Set<String> migrated;
 
   /** Opens the status section of a CIB, which is modified in place. */
   public StatusDocument(Element cib) {
@@ -105,12 +106,12 @@ public final class StatusDocument {
   }
 
   /** Returns a node's state, or null if there is none. */
-  public NodeState find(String name) {
+  public @Nullable NodeState find(String name) {
     return stateByName.get(name);
   }
 
   /** Returns the configured id of a node, or null if the node is not configured. */
-  public String configuredId(String name) {
+  public @Nullable String configuredId(String name) {
     return nodeIdByName.get(name);
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.configuration;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -13,6 +15,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the ACLs for a user (L-37). The leader reads the ACLs from the current CIB when it
@@ -30,7 +33,7 @@ public final class Access {
   private final Element cib;
 
   /** The ACLs that restrict the user; null if none do. */
-  private final AccessControl acls;
+  private final @Nullable AccessControl acls;
 
   /**
    * Reads the ACLs for the user of a command.
@@ -66,7 +69,7 @@ public final class Access {
     }
 
     public Reply reply() {
-      return new Reply.Refused(Reply.Kind.DENIED, getMessage());
+      return new Reply.Refused(Reply.Kind.DENIED, requireNonNull(getMessage()));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.configuration;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -54,7 +56,7 @@ public final class CibValidator {
       configuration.walk(CibValidator::checkPatterns);
       return Optional.empty();
     } catch (InvalidFieldException | CibException e) {
-      return Optional.of(e.getMessage());
+      return Optional.of(requireNonNull(e.getMessage()));
     } catch (RuntimeException | StackOverflowError e) {
       return Optional.of("the configuration cannot be read: " + e);
     }

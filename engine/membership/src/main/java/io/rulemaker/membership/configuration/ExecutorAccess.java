@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits what an executor may change and read. The leader applies these limits, so they also hold
@@ -42,7 +43,7 @@ public final class ExecutorAccess {
     return Optional.of(new Reply.Refused(Reply.Kind.DENIED, reason.formatted(executor)));
   }
 
-  private static String affectedNode(Command command) {
+  private static @Nullable String affectedNode(Command command) {
     if (command instanceof Command.OnBehalfOf delegated) {
       return affectedNode(delegated.command());
     }

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.core;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Event;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the events that trigger alert agents (L-36). Each member reports node, fencing and
@@ -107,7 +110,7 @@ public final class AlertSource {
 
   private void attributes() {
     for (String node : replica.nodeNames()) {
-      Element now = replica.node(node).attributes();
+      Element now = requireNonNull(replica.node(node)).attributes();
       Element before = attributes.put(node, now);
       if (now != before && knowsStatus) {
         attributes(node, values(before), values(now));
@@ -131,7 +134,7 @@ public final class AlertSource {
     emit(Kind.ATTRIBUTE, node, AlertEvents.attribute(name, value));
   }
 
-  private static Map<String, String> values(Element attributes) {
+  private static Map<String, String> values(@Nullable Element attributes) {
     Map<String, String> values = new LinkedHashMap<>();
     NodeState.attributesIn(attributes).forEach(each -> values.put(each.name(), each.value()));
     return values;

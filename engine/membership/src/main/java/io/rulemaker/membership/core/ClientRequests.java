@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The requests of this node's clients that are waiting for the leader's reply. */
 public final class ClientRequests {
@@ -48,11 +49,11 @@ public final class ClientRequests {
    * Relays the leader's reply to the client. Returns the forwarded command, or null if it is not
    * pending.
    */
-  public Command relay(long id, Reply reply) {
+  public @Nullable Command relay(long id, Reply reply) {
     return complete(ids.requestOf(id), reply);
   }
 
-  private Command complete(long request, Reply reply) {
+  private @Nullable Command complete(long request, Reply reply) {
     Command command = pending.get(request);
     if (command != null) {
       reply(request, reply);

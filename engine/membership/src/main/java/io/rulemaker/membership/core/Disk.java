@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's persistent state. Only one write is in progress at a time; changes made during a write
@@ -18,7 +19,7 @@ public final class Disk {
   private final Outbox out;
   private MemberDocument durable;
   private MemberDocument latest;
-  private MemberDocument inProgress;
+  private @Nullable MemberDocument inProgress;
   private List<Request> waiting = new ArrayList<>();
   private List<Request> writing = new ArrayList<>();
   private long writeCount;
@@ -29,7 +30,7 @@ public final class Disk {
   /** Receives the result of a write. */
   public interface Callback {
     /** Called when a write completes, with the failure reason or null on success. */
-    void done(String problem);
+    void done(@Nullable String problem);
   }
 
   /** A change that is not persisted yet; {@code termOnly} if it only raises the promised term. */
@@ -48,6 +49,11 @@ public final class Disk {
 
   public MemberDocument durable() {
     return durable;
+  }
+
+  /** Returns the persisted CIB. */
+  public Element cib() {
+    return durable.requireCib();
   }
 
   /**
@@ -128,7 +134,7 @@ public final class Disk {
    * Records the result of a write. Returns the write's callbacks, which the caller must run in
    * order.
    */
-  public List<Callback> complete(long writeId, String problem) {
+  public List<Callback> complete(long writeId, @Nullable String problem) {
     if (writeId != writeCount || inProgress == null) {
       return List.of();
     }

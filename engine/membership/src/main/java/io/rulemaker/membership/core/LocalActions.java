@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The actions that this member has not finished yet. */
 public final class LocalActions {
@@ -27,7 +28,7 @@ public final class LocalActions {
    * A fencing in progress, with the service instance that ran on the target when it began (null if
    * unknown).
    */
-  private record StartedFencing(FenceNode action, String instance) {}
+  private record StartedFencing(FenceNode action, @Nullable String instance) {}
 
   public LocalActions(Outbox out, MemberView view, StatusReplica replica) {
     this.out = out;
@@ -48,7 +49,7 @@ public final class LocalActions {
    * Passes an action to the fencer, which uses the devices of the proposed CIB, or of the stored
    * CIB if {@code proposed} is null. Ignores a duplicate.
    */
-  public void fence(FenceNode action, Element proposed) {
+  public void fence(FenceNode action, @Nullable Element proposed) {
     if (!received.isNew(action)) {
       return;
     }
@@ -63,7 +64,7 @@ public final class LocalActions {
    * @return the service instance that a fencing targeted; null if it is unknown or the action is
    *     not a fencing
    */
-  public String finish(Event event) {
+  public @Nullable String finish(Event event) {
     if (event instanceof Event.OperationFinished result) {
       pendingKeys.remove(result.key().toString());
       holdings.finish(result);

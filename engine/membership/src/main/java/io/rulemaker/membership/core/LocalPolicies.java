@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Holds this node's loaded custom policies and its pending checks of new policies. */
 public final class LocalPolicies {
   private final Outbox out;
-  private final Map<Long, Consumer<String>> pendingChecks = new HashMap<>();
+  private final Map<Long, Consumer<@Nullable String>> pendingChecks = new HashMap<>();
   private MemberInput.PoliciesLoaded loaded =
       new MemberInput.PoliciesLoaded(List.of(), new TreeMap<>(), 0, null);
 
@@ -29,14 +30,14 @@ public final class LocalPolicies {
   }
 
   /** Checks whether this node can use policies; the callback receives the problem, or null. */
-  public void check(Element policies, Consumer<String> callback) {
+  public void check(Element policies, Consumer<@Nullable String> callback) {
     long request = out.nextRequestId();
     pendingChecks.put(request, callback);
     out.add(new MemberOutput.CheckPolicies(request, policies));
   }
 
   public void handleChecked(MemberInput.PoliciesChecked result) {
-    Consumer<String> callback = pendingChecks.remove(result.requestId());
+    Consumer<@Nullable String> callback = pendingChecks.remove(result.requestId());
     if (callback != null) {
       callback.accept(result.problem());
     }

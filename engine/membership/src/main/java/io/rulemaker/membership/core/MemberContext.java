@@ -36,7 +36,7 @@ public record MemberContext(
       MemberSettings settings, PolicySet rules, MemberDocument document) {
     Outbox out = new Outbox();
     Disk disk = new Disk(out, document);
-    LocalNode self = new LocalNode(settings, out, document.cib());
+    LocalNode self = new LocalNode(settings, out, document.requireCib());
     MemberView view = new MemberView(self, out, disk);
     Quorum quorum = new Quorum(self, view, rules);
     quorum.adopt(document);

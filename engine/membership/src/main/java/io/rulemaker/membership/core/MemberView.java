@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this member knows about the other nodes: which are connected, which are members, which
@@ -82,7 +83,7 @@ public final class MemberView {
   }
 
   /** Returns the last known service instance on a node, or null if none is known. */
-  public String instanceOf(String node) {
+  public @Nullable String instanceOf(String node) {
     return instances.get(node);
   }
 

@@ -38,8 +38,8 @@ public final class Quorum {
 
   /** Adopts the members and voters of a stored CIB. */
   public void adopt(MemberDocument document) {
-    Members members = membersOf(document.cib());
-    counter.expect(members, votersOf(document.cib()));
+    Members members = membersOf(document.requireCib());
+    counter.expect(members, votersOf(document.requireCib()));
     wasMember |= includesSelf();
     view.adopt(members, ConfigurationVersion.of(document));
   }

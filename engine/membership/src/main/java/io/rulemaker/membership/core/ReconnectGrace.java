@@ -70,8 +70,9 @@ public final class ReconnectGrace {
 
   /** Returns the connected members that missed an election and are within their grace period. */
   public List<String> lateVoters() {
-    return voteDeadlinesMs.keySet().stream()
-        .filter(node -> present.contains(node) && self.nowMs() < voteDeadlinesMs.get(node))
+    return voteDeadlinesMs.entrySet().stream()
+        .filter(late -> present.contains(late.getKey()) && self.nowMs() < late.getValue())
+        .map(Map.Entry::getKey)
         .toList();
   }
 
@@ -86,10 +87,12 @@ public final class ReconnectGrace {
       return List.of();
     }
     deadlinesMs.keySet().retainAll(new HashSet<>(missing));
-    List<String> candidates = missing.stream().filter(this::isPresent).toList();
+
     long deadlineMs = self.nowMs() + graceMs();
-    candidates.forEach(node -> deadlinesMs.putIfAbsent(node, deadlineMs));
-    return candidates.stream().filter(node -> self.nowMs() < deadlinesMs.get(node)).toList();
+    return missing.stream()
+        .filter(this::isPresent)
+        .filter(node -> self.nowMs() < deadlinesMs.computeIfAbsent(node, it -> deadlineMs))
+        .toList();
   }
 
   private boolean isPresent(String node) {

@@ -7,6 +7,7 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's reports, such as operation results, that no leader has acknowledged yet. They are
@@ -26,7 +27,7 @@ public final class Reports {
   }
 
   /** Creates and stores the report of an event. The caller sends it if there is a leader. */
-  public Report add(Event event, String targetInstance, long nowMs) {
+  public Report add(Event event, @Nullable String targetInstance, long nowMs) {
     if (unacknowledged.isEmpty()) {
       sentMs = nowMs;
     }

@@ -7,6 +7,7 @@ import io.rulemaker.membership.WitnessMessage;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects messages with implausibly high terms. Terms only increase and are persisted, so a single
@@ -85,11 +86,11 @@ public final class TermFilter {
     return 0;
   }
 
-  private static long of(ConfigurationVersion version) {
+  private static long of(@Nullable ConfigurationVersion version) {
     return version == null ? 0 : version.writtenIn();
   }
 
-  private static long of(MemberMessage.StatusSnapshot status) {
+  private static long of(MemberMessage.@Nullable StatusSnapshot status) {
     return status == null ? 0 : status.term();
   }
 

@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.SelfFencing.Mode;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watchdog-based self-fencing (L-32). A member feeds its watchdog only while a leader with quorum
@@ -18,14 +19,14 @@ public final class Watchdogs {
   private final Disk disk;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private Element cachedCib;
+  private @Nullable Element cachedCib;
   private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
   private boolean migrationTarget;
 
   /** The newest heartbeat that this member has sent or followed; null before the first. */
-  private Heartbeat newest;
+  private @Nullable Heartbeat newest;
 
   public Watchdogs(LocalNode self, Disk disk, Quorum quorum, WitnessVote witness) {
     this.self = self;
@@ -97,7 +98,7 @@ public final class Watchdogs {
 
   /** Returns whether the cluster is configured to rely on watchdogs. */
   public boolean isReliedUpon() {
-    Element cib = disk.durable().cib();
+    Element cib = disk.cib();
     if (cib != cachedCib) {
       ClusterProperties options = self.options(cib);
       cachedCib = cib;

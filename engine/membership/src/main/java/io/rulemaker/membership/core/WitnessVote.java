@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
@@ -35,15 +36,15 @@ public final class WitnessVote {
   private final Disk disk;
   private final MemberView view;
   private final Quorum quorum;
-  private Element cachedCib;
-  private String configuredAddress;
-  private String address;
+  private @Nullable Element cachedCib;
+  private @Nullable String configuredAddress;
+  private @Nullable String address;
 
   /** The witness's last response to a vote request, whether granted or refused. */
-  private WitnessVoteResponse last;
+  private @Nullable WitnessVoteResponse last;
 
   /** The last response to a vote request or a poll; null if there is none. */
-  private WitnessVoteResponse observed;
+  private @Nullable WitnessVoteResponse observed;
 
   /** The monotonic time at which the witness may next be polled, in ms. */
   private long nextPollMs;
@@ -69,8 +70,8 @@ public final class WitnessVote {
    */
   private long waitingSinceMs = -1;
 
-  private ConfigurationVersion minVersion;
-  private String stopDigest;
+  private @Nullable ConfigurationVersion minVersion;
+  private @Nullable String stopDigest;
 
   public WitnessVote(LocalNode self, Outbox out, Disk disk, MemberView view, Quorum quorum) {
     this.self = self;
@@ -85,8 +86,8 @@ public final class WitnessVote {
    * address change is deferred while another member is absent and the witness's vote is needed,
    * because a new witness can become a voter only when all members are connected.
    */
-  public String address() {
-    Element cib = disk.durable().cib();
+  public @Nullable String address() {
+    Element cib = disk.cib();
     if (cib != cachedCib) {
       cachedCib = cib;
       configuredAddress =
@@ -143,14 +144,16 @@ public final class WitnessVote {
 
   /** Returns the newest version of the CIB whose content this member has. */
   private ConfigurationVersion version() {
-    return confirmsStopAfter(disk.durable()) ? observed.minVersion() : disk.version();
+    return observed != null && confirmsStopAfter(disk.durable())
+        ? observed.minVersion()
+        : disk.version();
   }
 
   /** Returns whether the witness's CIB differs from an older one only in that no member is up. */
   public boolean confirmsStopAfter(MemberDocument older) {
     return observed != null
         && ConfigurationVersion.of(older).compareTo(observed.minVersion()) < 0
-        && digestOf(older.cib()).equals(observed.stopDigest());
+        && digestOf(older.requireCib()).equals(observed.stopDigest());
   }
 
   /** Digests the root of a CIB, which identifies its configuration, without the member states. */
@@ -166,11 +169,11 @@ public final class WitnessVote {
   }
 
   /** Returns how the witness would vote if the other member failed; null without a witness. */
-  public WitnessVerdict verdict() {
+  public @Nullable WitnessVerdict verdict() {
     if (address() == null) {
       return null;
     }
-    if (!isObservedRecently()) {
+    if (observed == null || !isObservedRecently()) {
       return WitnessVerdict.UNKNOWN;
     }
     if (disk.isRecovering()) {
@@ -194,7 +197,10 @@ public final class WitnessVote {
 
   /** Returns whether the witness recently reported that another member holds its vote. */
   public boolean isHeldByAnother() {
-    return isObservedRecently() && observed.heldMs() > 0 && !self.name().equals(observed.holder());
+    return observed != null
+        && isObservedRecently()
+        && observed.heldMs() > 0
+        && !self.name().equals(observed.holder());
   }
 
   /** Releases the vote, so that the next leader need not wait for the lease to expire. */
@@ -274,7 +280,7 @@ public final class WitnessVote {
   /** Returns the given members, plus the witness if this member holds its vote in the term. */
   public Set<String> with(Collection<String> members, long inTerm) {
     Set<String> all = new HashSet<>(members);
-    if (holdsVote(inTerm)) {
+    if (last != null && holdsVote(inTerm)) {
       all.add(Voters.witness(last.witness()));
     }
     return all;
@@ -305,12 +311,12 @@ public final class WitnessVote {
           Collections.disjoint(PossiblyActiveNodes.of(cib), members) ? digestOf(cib) : null;
       requestVote(inTerm);
     }
-    return holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;
+    return last != null && holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;
   }
 
   /** Returns whether the witness refused because it has already voted in a higher term. */
   public boolean hasVotedInHigherTerm(long inTerm) {
-    return hasResponded(inTerm) && last.refusal() == Refusal.STALE_TERM;
+    return last != null && last.term() == inTerm && last.refusal() == Refusal.STALE_TERM;
   }
 
   /**
@@ -318,7 +324,8 @@ public final class WitnessVote {
    * in this term or a later one.
    */
   public boolean hasNewerCibVersion(long inTerm) {
-    return hasResponded(inTerm)
+    return last != null
+        && last.term() == inTerm
         && last.refusal() == Refusal.OUTDATED
         && last.minVersion().writtenIn() >= inTerm;
   }

@@ -45,7 +45,7 @@ public final class CampaignRules {
     return view.members().contains(self.name())
         && quorum.includesSelf()
         && !disk.isRecovering()
-        && !(view.isIsolated() && quorum.isIgnoredBy(disk.durable().cib()));
+        && !(view.isIsolated() && quorum.isIgnoredBy(disk.cib()));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when an election is over, and whether the candidate leads or retries. Holds the state
@@ -95,7 +96,7 @@ public final class Candidacy {
    *
    * @param problem why the write failed; null if it succeeded
    */
-  public Outcome handleVotePersisted(Election election, String problem) {
+  public Outcome handleVotePersisted(Election election, @Nullable String problem) {
     if (problem != null) {
       out.note("Cannot persist the vote, so this node cannot lead: " + problem);
       return new Outcome.Retry(self.leaseMs());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One vote request and the responses to it. The election ends when all connected members have
@@ -178,7 +179,8 @@ public final class Election {
 
   private boolean hasQuorum(Set<String> votes) {
     MemberDocument newest = newestDocument();
-    return !view.isIsolated() && quorum.counter().enough(votes, quorum.votersOf(newest.cib()));
+    return !view.isIsolated()
+        && quorum.counter().enough(votes, quorum.votersOf(newest.requireCib()));
   }
 
   /**
@@ -335,7 +337,7 @@ public final class Election {
   }
 
   /** Returns a connected leader that another member follows, or null if there is none. */
-  String otherLeader() {
+  @Nullable String otherLeader() {
     for (VoteRejection rejection : rejections.values()) {
       String leader = rejection.leader();
       if (leader != null && !leader.equals(self.name()) && view.members().contains(leader)) {

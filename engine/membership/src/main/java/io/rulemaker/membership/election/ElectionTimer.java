@@ -8,6 +8,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.status.StatusReplica;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines when a member without a leader starts an election. The members take turns in the order
@@ -40,7 +41,7 @@ public final class ElectionTimer {
   private final Watchdogs watchdog;
   private final StatusReplica replica;
   private boolean hasSeenLeader;
-  private String lostLeader;
+  private @Nullable String lostLeader;
 
   /**
    * When this member will start an election, in ms. A view change can make this time earlier but
@@ -163,7 +164,7 @@ public final class ElectionTimer {
     }
     long waitMs = predecessors * self.leaseMs() / 2;
     if (!hasSeenLeader && !view.members().containsAll(quorum.counter().established())) {
-      waitMs += self.remainingDeadtimeMs(disk.durable().cib());
+      waitMs += self.remainingDeadtimeMs(disk.cib());
     }
     dueMs = Math.min(dueMs, self.nowMs() + waitMs);
     return Math.max(0, dueMs - self.nowMs());

@@ -7,6 +7,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects a leader that cannot make progress while this member could form a quorum of its own. Such
@@ -30,7 +31,7 @@ public final class StalledLeaderDetector {
   private final Disk disk;
   private final MemberView view;
   private final Quorum quorum;
-  private Heartbeat stalledAt;
+  private @Nullable Heartbeat stalledAt;
   private long sinceMs;
   private int attempts;
 

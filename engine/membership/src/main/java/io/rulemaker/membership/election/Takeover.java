@@ -1,5 +1,7 @@
 package io.rulemaker.membership.election;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
@@ -75,7 +77,7 @@ public final class Takeover {
     this.localReports = member.localReports();
     this.votes = won.votes();
     this.document = won.newestDocument();
-    this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
+    this.startupFencing = self.options(document.requireCib()).flag("startup-fencing", true);
     sources.add(member.replica().copy());
     sources.addAll(won.fetchedStatuses());
     this.newest = newest(source -> true).orElseThrow();
@@ -172,7 +174,7 @@ public final class Takeover {
 
   /** Returns whether the entry for an absent node in a status copy must be taken into account. */
   private boolean isRelevant(StatusSnapshot source, NodeSnapshot copy) {
-    boolean irrelevant = isIrrelevant(quorum, document.cib(), source, copy.name());
+    boolean irrelevant = isIrrelevant(quorum, document.requireCib(), source, copy.name());
     if (view.isMember(copy.name())) {
       return source == newestQuorate || !(isQuorate(newestQuorate) && irrelevant);
     }
@@ -189,7 +191,7 @@ public final class Takeover {
    * lost.
    */
   private void findRegisteredNodes() {
-    for (String name : PossiblyActiveNodes.of(document.cib())) {
+    for (String name : PossiblyActiveNodes.of(document.requireCib())) {
       if (!follows(name)) {
         left.remove(name);
         List<String> category =
@@ -234,7 +236,7 @@ public final class Takeover {
   public long timeoutMs() {
     return hasStatus()
         ? self.lossDetectionMs()
-        : Math.max(self.lossDetectionMs(), self.remainingDeadtimeMs(disk.durable().cib()));
+        : Math.max(self.lossDetectionMs(), self.remainingDeadtimeMs(disk.cib()));
   }
 
   /** Returns the members that are assumed down only because of {@code startup-fencing=false}. */
@@ -269,7 +271,7 @@ public final class Takeover {
 
   /** Returns the initial CIB for the leader's controller. */
   public Element cib() {
-    Element cib = document.cib().copy();
+    Element cib = document.requireCib().copy();
     cib.children("status").forEach(Element::detach);
     StatusReplica.applyRoot(newest.root(), cib).writeTo(cib);
     Element status = cib.add(new Element("status"));
@@ -298,7 +300,7 @@ public final class Takeover {
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
     votes.values().forEach(state -> instances.add(state.vote().instance()));
-    return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
+    return TicketRecord.of(document.requireCib()).expiredUnlessHeldBy(instances);
   }
 
   /** Returns the event that reports joined, lost and departed nodes to the controller. */
@@ -323,7 +325,7 @@ public final class Takeover {
   /** Returns the followers, possibly including this member, that were asked to shut down. */
   public List<String> leavingFollowers() {
     List<String> leaving = new ArrayList<>(votes.keySet());
-    leaving.removeIf(node -> !votes.get(node).vote().leaving());
+    leaving.removeIf(node -> !requireNonNull(votes.get(node)).vote().leaving());
     if (self.isLeaving()) {
       leaving.add(self.name());
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the actions of an executor, and stops or demotes its {@link Holdings} without a leader,
@@ -43,7 +44,7 @@ final class ExecutorActions {
   private final Set<String> attempted = new HashSet<>();
 
   /** The operation that this executor runs on its own initiative; null while a leader decides. */
-  private Task shutdown;
+  private @Nullable Task shutdown;
 
   private long localActionCount;
 
@@ -117,7 +118,7 @@ final class ExecutorActions {
     Collections.reverse(held);
     for (HeldResource each : held) {
       OperationRequest origin = each.origin();
-      if ((shutdown == Task.STOP || isPromoted(origin)) && attempted.add(origin.resource())) {
+      if ((shutdown == Task.STOP || isPromoted(each)) && attempted.add(origin.resource())) {
         TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
         perform(
             new PerformOperation(key, disk.promised(), node, origin.withTask(shutdown.toString())));
@@ -127,7 +128,7 @@ final class ExecutorActions {
   }
 
   /** A failed probe leaves the role of any resource unknown, but only some can be demoted. */
-  private boolean isPromoted(OperationRequest origin) {
-    return origin.meta().containsKey("promoted_max") && holdings.get(origin.resource()).promoted();
+  private static boolean isPromoted(HeldResource held) {
+    return held.origin().meta().containsKey("promoted_max") && held.hold().promoted();
   }
 }

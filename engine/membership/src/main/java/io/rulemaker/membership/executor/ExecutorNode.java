@@ -1,5 +1,7 @@
 package io.rulemaker.membership.executor;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
@@ -31,6 +33,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A non-voting node (L-38) that runs agents for a leader with quorum and reports the results. It
@@ -71,7 +74,7 @@ public final class ExecutorNode implements Participant {
   private final Set<String> minorityLeaders = new HashSet<>();
 
   private boolean cutOff;
-  private String leader;
+  private @Nullable String leader;
   private boolean registered;
   private long registrationDueMs = Long.MIN_VALUE;
   private boolean promiseFailed;
@@ -91,7 +94,7 @@ public final class ExecutorNode implements Participant {
    * When the last heartbeat from a leader with quorum arrived; initially the time of the first
    * step.
    */
-  private Long lastHeartbeatMs;
+  private long lastHeartbeatMs = Long.MIN_VALUE;
 
   /** Whether this node has accepted a shutdown request. */
   private boolean leaving;
@@ -106,7 +109,7 @@ public final class ExecutorNode implements Participant {
    * @param timeoutMs how long to wait without a leader before applying no-quorum-policy, in ms
    * @param document the last persisted state; null on the first start
    */
-  public ExecutorNode(MemberSettings settings, long timeoutMs, MemberDocument document) {
+  public ExecutorNode(MemberSettings settings, long timeoutMs, @Nullable MemberDocument document) {
     this.settings = settings;
     this.members = new KnownMembers(settings.members());
     this.requests = new ClientRequests(out, settings.instance());
@@ -121,7 +124,7 @@ public final class ExecutorNode implements Participant {
   }
 
   /** Returns whether an executor's stored document, which may be null, records storage fencing. */
-  public static boolean usesStorageFencing(MemberDocument document) {
+  public static boolean usesStorageFencing(@Nullable MemberDocument document) {
     return document != null
         && document.cib() != null
         && document.cib().get(STORAGE_FENCING) != null;
@@ -147,7 +150,7 @@ public final class ExecutorNode implements Participant {
       return List.of();
     }
     nowMs = now;
-    lastHeartbeatMs = lastHeartbeatMs == null ? now : lastHeartbeatMs;
+    lastHeartbeatMs = lastHeartbeatMs == Long.MIN_VALUE ? now : lastHeartbeatMs;
     try {
       handleInput(input);
       Invariant.check(!registered || leader != null, "a registered executor has a leader");
@@ -265,8 +268,7 @@ public final class ExecutorNode implements Participant {
 
   private void repeatLeaveRequest() {
     if (departing) {
-      out.send(
-          leader,
+      sendToLeader(
           new MemberMessage.LeaveRequest(disk.promised(), instance, resources.holdings().all()));
     }
   }
@@ -311,6 +313,10 @@ public final class ExecutorNode implements Participant {
    */
   private void requestMemberList() {
     sendToMembers(registration(disk.durable().promised()));
+  }
+
+  private void sendToLeader(Message message) {
+    out.send(requireNonNull(leader), message);
   }
 
   private void sendToMembers(MemberMessage.RegisterExecutor registration) {
@@ -381,7 +387,7 @@ public final class ExecutorNode implements Participant {
     return disk.durable().promised() == term && disk.promised() == term;
   }
 
-  private void handlePromiseStored(String problem) {
+  private void handlePromiseStored(@Nullable String problem) {
     if (problem != null) { // The write is retried on the next heartbeat.
       if (!promiseFailed) {
         out.note(
@@ -408,7 +414,7 @@ public final class ExecutorNode implements Participant {
         disk.promised(),
         disk.durable().promised());
     registrationDueMs = nowMs + lease.timeout().leaseMs() / 2;
-    out.send(leader, registration(disk.promised()));
+    sendToLeader(registration(disk.promised()));
   }
 
   private MemberMessage.RegisterExecutor registration(long term) {
@@ -437,12 +443,11 @@ public final class ExecutorNode implements Participant {
 
     if (!registered) {
       registered = true;
-      reports.unacknowledged().forEach(each -> out.send(leader, each));
+      reports.unacknowledged().forEach(this::sendToLeader);
       // Repeat the shutdown request, in case this node has missed the permission to leave.
       if (leaving) {
         Event request = new Event.ShutdownRequested(settings.node());
-        out.send(
-            leader,
+        sendToLeader(
             new MemberMessage.ForwardRequest(
                 INTERNAL_REQUEST_ID, new Command.SubmitEvent(request)));
       }
@@ -478,7 +483,7 @@ public final class ExecutorNode implements Participant {
     }
     MemberMessage.Report report = reports.add(event, null, nowMs);
     if (leader != null && registered) {
-      out.send(leader, report);
+      sendToLeader(report);
     }
     leaveWhenEmpty();
   }
@@ -510,7 +515,7 @@ public final class ExecutorNode implements Participant {
           .filter(denial -> hasXml(command))
           .ifPresentOrElse(
               denial -> requests.reply(request, denial),
-              () -> requests.forward(request, command, leader));
+              () -> requests.forward(request, command, requireNonNull(leader)));
     } else if (isolated && command.requestsShutdownOf(settings.node())) {
       String what = executor + "has no leader; stopping its resources and shutting down";
       requests.reply(request, new Reply.Done(what));

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.fencing;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the fencings that a leader initiated, including the node that executes each fencing and
@@ -58,9 +61,9 @@ public final class FencingCoordinator {
   public void begin(
       FenceNode action,
       String origin,
-      String targetInstance,
+      @Nullable String targetInstance,
       Collection<String> fencers,
-      Consumer<FencingResult> client) {
+      @Nullable Consumer<FencingResult> client) {
     if (client == null && shareEarlier(action, targetInstance)) {
       return;
     }
@@ -70,8 +73,7 @@ public final class FencingCoordinator {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing =
-        new PendingFencing(
-            self, disk.durable().cib(), action, keyOf(action), origin, targetInstance, client);
+        new PendingFencing(self, disk.cib(), action, keyOf(action), origin, targetInstance, client);
     running.add(fencing);
     history.changed();
     dispatchToNext(fencing, fencers);
@@ -82,12 +84,12 @@ public final class FencingCoordinator {
    * repeats its action if the devices are slower than its timeout, which must not fence the node
    * twice.
    */
-  private boolean shareEarlier(FenceNode action, String targetInstance) {
+  private boolean shareEarlier(FenceNode action, @Nullable String targetInstance) {
     for (PendingFencing earlier : running) {
       if (earlier.covers(action.request(), targetInstance)
           && (earlier.isRecentClientRequest(self.nowMs())
-              || earlier.isRepeatedBy(action.request(), disk.durable().cib()))) {
-        if (!earlier.fencer.equals(self.name())) {
+              || earlier.isRepeatedBy(action.request(), disk.cib()))) {
+        if (!requireNonNull(earlier.fencer).equals(self.name())) {
           out.send(earlier.fencer, earlier.dispatched()); // The first message may have been lost.
         }
         earlier.awaited = action;
@@ -111,17 +113,20 @@ public final class FencingCoordinator {
    * Returns the last failed fencing request for a node, or null if there is none or the node has
    * since been fenced or restarted.
    */
-  public FencingRequest lastFailed(String node) {
+  public @Nullable FencingRequest lastFailed(String node) {
     return lastFailed.get(node);
   }
 
   /** Retries a failed fencing from this node, using the devices of an uncommitted CIB. */
   public void retry(
-      FenceNode action, Element proposed, String targetInstance, Consumer<FencingResult> client) {
+      FenceNode action,
+      Element proposed,
+      @Nullable String targetInstance,
+      Consumer<FencingResult> client) {
     PendingFencing fencing =
         new PendingFencing(
             self,
-            disk.durable().cib(),
+            disk.cib(),
             action,
             keyOf(action),
             "a configuration change",
@@ -227,7 +232,8 @@ public final class FencingCoordinator {
    * Handles a fencer's result. Returns the completed fencing, or null if it is unknown or is being
    * retried.
    */
-  public PendingFencing finished(String fencer, FencingFinished event, Collection<String> fencers) {
+  public @Nullable PendingFencing finished(
+      String fencer, FencingFinished event, Collection<String> fencers) {
     PendingFencing fencing = find(fencer, event);
     if (fencing == null) {
       return null;
@@ -318,14 +324,15 @@ public final class FencingCoordinator {
     if (event.result().succeeded()) {
       return event.result().after(fencing.worst);
     }
+    FencingResult worst = requireNonNull(fencing.worst);
     // The controller gives up if there is no device, but the other fencers have not been tried.
-    boolean untried = fencing.targetRestarted && fencing.worst.outcome() == Outcome.NO_DEVICE;
+    boolean untried = fencing.targetRestarted && worst.outcome() == Outcome.NO_DEVICE;
     return untried
         ? new FencingResult(Outcome.FAILED, "'" + fencing.target() + "' has rejoined", null)
-        : fencing.worst;
+        : worst;
   }
 
-  private PendingFencing find(String fencer, FencingFinished event) {
+  private @Nullable PendingFencing find(String fencer, FencingFinished event) {
     for (PendingFencing fencing : running) {
       if (fencing.key.equals(event.key()) && fencer.equals(fencing.fencer)) {
         return fencing;
@@ -379,7 +386,7 @@ public final class FencingCoordinator {
   }
 
   /** Returns the recent and pending fencings, or null if none changed since the last call. */
-  public List<Fencing> drainChanges() {
+  public @Nullable List<Fencing> drainChanges() {
     if (!history.checkAndClearChanged()) {
       return null;
     }

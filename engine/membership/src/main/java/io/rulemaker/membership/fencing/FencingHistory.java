@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The fencings completed under this leader and earlier ones, oldest first. */
 public final class FencingHistory {
@@ -78,9 +79,9 @@ public final class FencingHistory {
       String origin,
       FencingResult result,
       long tookMs,
-      Element proposed,
-      String instance) {
-    Element cib = proposed != null ? proposed : disk.latest().cib();
+      @Nullable Element proposed,
+      @Nullable String instance) {
+    Element cib = proposed != null ? proposed : disk.latest().requireCib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     String detail =
         byDevice
@@ -95,13 +96,13 @@ public final class FencingHistory {
             result.succeeded() ? "done" : "failed",
             detail,
             tookMs,
-            byDevice && cib != null ? FencingDigest.of(cib) : null,
+            byDevice ? FencingDigest.of(cib) : null,
             byDevice && !request.unfences() ? instance : null,
             watchdogWaitOf(result),
             result.fellBack()));
   }
 
-  private static Fencing.WatchdogWait watchdogWaitOf(FencingResult result) {
+  private static Fencing.@Nullable WatchdogWait watchdogWaitOf(FencingResult result) {
     if (result.canceledByRejoin()) {
       return Fencing.WatchdogWait.CANCELED;
     }
@@ -139,7 +140,7 @@ public final class FencingHistory {
    *
    * @return the nodes for which an entry was kept
    */
-  public List<String> clear(String node, Predicate<String> hasRejoined) {
+  public List<String> clear(@Nullable String node, Predicate<String> hasRejoined) {
     Predicate<Fencing> selected = fencing -> node == null || node.equals(fencing.target());
     changed |=
         fencings.removeIf(
@@ -179,7 +180,7 @@ public final class FencingHistory {
     return rounds >= MAX_FENCING_ROUNDS;
   }
 
-  private static boolean isSame(Fencing before, Fencing fencing) {
+  private static boolean isSame(@Nullable Fencing before, Fencing fencing) {
     return before != null
         && !before.origin().equals(fencing.origin())
         && fencing.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;

@@ -15,14 +15,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A fencing in progress. */
 public final class PendingFencing {
   final FenceNode action;
   final TransitionKey key;
-  final String targetInstance;
+  final @Nullable String targetInstance;
   final String origin;
-  final Consumer<FencingResult> client;
+  final @Nullable Consumer<FencingResult> client;
   final Set<String> tried = new HashSet<>();
   final long startedMs;
   final long startWallMs;
@@ -30,15 +31,15 @@ public final class PendingFencing {
   /** The stored CIB at the time at which the fencing began. */
   private final Element stored;
 
-  String fencer;
-  FencingResult worst;
+  @Nullable String fencer;
+  @Nullable FencingResult worst;
   boolean noRetry;
 
   /** Whether the target's service has restarted since the fencing began. */
   boolean targetRestarted;
 
   /** The CIB whose fence devices are used; null to use the stored CIB. */
-  Element proposed;
+  @Nullable Element proposed;
 
   /** The request as sent to the current fencer. */
   FencingRequest sent;
@@ -50,7 +51,7 @@ public final class PendingFencing {
    * The controller's action that receives the result; null if only a client is waiting. The
    * controller replaces an action that has timed out.
    */
-  FenceNode awaited;
+  @Nullable FenceNode awaited;
 
   /** Whether the target has connected or has been unfenced since this fencing began. */
   boolean outdated;
@@ -66,11 +67,12 @@ public final class PendingFencing {
       FenceNode action,
       TransitionKey key,
       String origin,
-      String targetInstance,
-      Consumer<FencingResult> client) {
+      @Nullable String targetInstance,
+      @Nullable Consumer<FencingResult> client) {
     this.stored = stored;
     this.action = action;
     this.key = key;
+    this.sent = action.request();
     this.origin = origin;
     this.targetInstance = targetInstance;
     this.client = client;
@@ -118,7 +120,7 @@ public final class PendingFencing {
    *
    * @param instance the service instance that {@code other} targets; null if unknown
    */
-  boolean covers(FencingRequest other, String instance) {
+  boolean covers(FencingRequest other, @Nullable String instance) {
     String kind = request().action();
     return target().equals(other.target())
         && (kind.equals(other.action()) || (kind.equals("off") && other.action().equals("reboot")))

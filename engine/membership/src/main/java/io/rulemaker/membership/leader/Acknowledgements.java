@@ -10,7 +10,6 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -75,7 +74,7 @@ final class Acknowledgements {
     }
     scheduled = false;
     sent.keySet().removeIf(node -> !term.followers().isIntroduced(node));
-    for (String node : List.copyOf(sent.keySet())) {
+    for (String node : sent.keySet()) {
       RegisterExecutorResponse response =
           responseTo(node, sent.get(node).probed() || isProbed(node));
       if (!response.equals(sent.put(node, response))) {
@@ -85,7 +84,7 @@ final class Acknowledgements {
   }
 
   private RegisterExecutorResponse responseTo(String node, boolean probed) {
-    String instance = term.followers().instance(node);
+    String instance = term.followers().requireInstance(node);
     return new RegisterExecutorResponse(
         term.number(),
         instance,

@@ -143,7 +143,7 @@ final class ActionDispatcher {
   private PerformOperation forExecutor(PerformOperation action) {
     String resource = action.request().resource();
     boolean arriving = guard.isArriving(action.node(), resource);
-    return control.controller().decision().mayReceiveParameters(action.node(), resource, arriving)
+    return control.controller().plan().mayReceiveParameters(action.node(), resource, arriving)
         ? action
         : new PerformOperation(
             action.key(), action.term(), action.node(), action.request().withParametersWithheld());
@@ -151,7 +151,7 @@ final class ActionDispatcher {
 
   /** Returns the holders because of which an action is unsafe now. */
   Set<Holder> obstacles(PerformOperation action) {
-    TransitionPlan plan = control.controller().decision();
+    TransitionPlan plan = control.controller().plan();
     String resource = action.request().resource();
     return guard.obstacles(
         action.node(),

@@ -14,6 +14,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves configuration changes that are blocked by a failing fencing.
@@ -70,7 +71,7 @@ final class BlockedChangeResolver {
         && fencings.targets().isEmpty();
   }
 
-  private void resolve(BlockedChange change, String peer, FencingRequest failed) {
+  private void resolve(BlockedChange change, String peer, @Nullable FencingRequest failed) {
     String blocked =
         "node '"
             + peer

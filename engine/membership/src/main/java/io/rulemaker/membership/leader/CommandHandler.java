@@ -72,8 +72,8 @@ public record CommandHandler(
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
-    } else if (command instanceof Command.Leave) {
-      leave(node, client);
+    } else if (command instanceof Command.Leave request) {
+      leave(request.node(), client);
     } else if (command instanceof Command.StopCluster) {
       stopCluster(client);
     } else if (command instanceof Command.GetRecording record) {

@@ -19,6 +19,7 @@ import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes events to the leader's controller, executes its effects, and resumes the work that those
@@ -119,7 +120,7 @@ public final class ControlLoop {
     }
   }
 
-  void applyDecision(TransitionPlan plan) {
+  void applyDecision(@Nullable TransitionPlan plan) {
     publishAndExecute(plan == null ? control.resumeWithoutDecision() : control.resumeWith(plan));
   }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays changes to a node attribute until no node has changed that attribute for the dampening
@@ -43,7 +44,8 @@ final class Dampening {
   private final Set<String> waiting = new HashSet<>();
 
   /** A change, with the service instance that ran on its node when it arrived (null if unknown). */
-  private record PendingChange(AttributeChanged change, String instance, Consumer<Reply> client) {}
+  private record PendingChange(
+      AttributeChanged change, @Nullable String instance, Consumer<Reply> client) {}
 
   Dampening(LeaderContext leader, ControlLoop loop) {
     this.out = leader.member().out();

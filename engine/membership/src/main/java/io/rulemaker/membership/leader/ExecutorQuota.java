@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Limits what an executor can add to the status and the configuration, which all members copy. */
 final class ExecutorQuota {
@@ -41,7 +42,7 @@ final class ExecutorQuota {
   private final Set<String> reported = new HashSet<>();
 
   /** The last measurement, because the state does not change within a batch of reports. */
-  private Measurement last;
+  private @Nullable Measurement last;
 
   private record Measurement(NodeState state, int revision, boolean full) {}
 
@@ -150,11 +151,11 @@ final class ExecutorQuota {
     return sizeOf(Objects.toString(change.set(), "") + change.name(), change.value());
   }
 
-  private static long sizeOf(String name, String value) {
+  private static long sizeOf(String name, @Nullable String value) {
     return ATTRIBUTE_OVERHEAD + name.length() + (value == null ? 0 : value.length());
   }
 
-  private static AttributeChanged attributeChangeIn(Message request) {
+  private static @Nullable AttributeChanged attributeChangeIn(Message request) {
     if (request instanceof Command.OnBehalfOf delegated) {
       return attributeChangeIn(delegated.command());
     } else if (request instanceof Command.SubmitEvent submitted) {

@@ -23,6 +23,7 @@ import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the fencing commands of clients, and the results that fencers report. A fencing applies
@@ -56,7 +57,7 @@ final class FencingHandler {
    * Handles a fencer's result. {@code targetInstance} is null if the fencer did not know the
    * target's instance.
    */
-  void handle(String fencer, FencingFinished reported, String targetInstance) {
+  void handle(String fencer, FencingFinished reported, @Nullable String targetInstance) {
     FencingFinished event = fencings.validate(fencer, reported, term.quorateSinceMs());
     boolean known = fencings.isPending(fencer, event);
     PendingFencing ended = fencings.finished(fencer, event, term.followers().names());
@@ -79,7 +80,7 @@ final class FencingHandler {
    * result is always invalid, because the target may have kept feeding its watchdog under a later
    * leader.
    */
-  boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
+  boolean recordInheritedFencing(FencingFinished event, @Nullable String targetInstance) {
     boolean valid = isInheritedResultValid(event, targetInstance);
     if (valid) {
       fencings.history().recordInherited(event);
@@ -91,7 +92,7 @@ final class FencingHandler {
     return valid;
   }
 
-  private boolean isInheritedResultValid(FencingFinished event, String targetInstance) {
+  private boolean isInheritedResultValid(FencingFinished event, @Nullable String targetInstance) {
     if (!event.confirmsTargetDown()) {
       return true;
     }
@@ -140,7 +141,8 @@ final class FencingHandler {
     if (!term.followers().has(target) || target.equals(self.name())) {
       return List.of();
     }
-    out.broadcast(new MemberMessage.FencedInstance(term.number(), target, term.instance(target)));
+    String instance = term.followers().requireInstance(target);
+    out.broadcast(new MemberMessage.FencedInstance(term.number(), target, instance));
     partition.removeFenced(target);
     return List.of(membership(List.of()));
   }
@@ -160,7 +162,7 @@ final class FencingHandler {
     loop.submit(List.of());
   }
 
-  Reply clearFencingHistory(String node) {
+  Reply clearFencingHistory(@Nullable String node) {
     List<String> kept = fencings.history().clear(node, term.followers()::has);
     loop.submit(List.of());
     return kept.isEmpty()

@@ -13,6 +13,7 @@ import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The steps that {@link MemberAdmission} and {@link ExecutorAdmission} have in common. */
 record FollowerAdmission(
@@ -31,7 +32,7 @@ record FollowerAdmission(
   }
 
   /** Returns the events of a joining node. It is probed if its history is null. */
-  List<Event> eventsOf(String node, Element history, boolean leaving, List<Report> open) {
+  List<Event> eventsOf(String node, @Nullable Element history, boolean leaving, List<Report> open) {
     List<Element> histories = history == null ? List.of() : List.of(history);
     List<Event> events = new ArrayList<>();
     events.add(

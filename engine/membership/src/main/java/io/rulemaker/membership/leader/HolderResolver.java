@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
@@ -89,7 +91,7 @@ final class HolderResolver {
   void observe(Effect effect) {
     if (effect instanceof Effect.Decided) {
       dispatcher.refused().clear();
-      findOverlooked(control.controller().decision());
+      findOverlooked(control.controller().plan());
     } else if (effect instanceof PerformOperation action) {
       observeOperation(action);
     } else if (effect instanceof Effect.TransitionEnded) {
@@ -279,7 +281,10 @@ final class HolderResolver {
             : Map.of();
     for (String node : guard.nodes(Contact.ADMITTED)) {
       ObservedNode seen = decision.node(node);
-      for (Hold hold : seen != null && seen.online() ? guard.holds(node) : List.<Hold>of()) {
+      if (seen == null || !seen.online()) {
+        continue;
+      }
+      for (Hold hold : guard.holds(node)) {
         if (seen.maintenance()
             && !configured.containsKey(InstanceIds.stripInstanceNumber(hold.resource()))) {
           disowned.add(Holder.connected(node, hold.resource()));
@@ -320,24 +325,26 @@ final class HolderResolver {
     String node = holder.node();
     String id = hold.resource();
     if (hold.agent() == null) {
-      return probeOf(node, id, migrations.get(holder));
+      return probeOf(node, id, requireNonNull(migrations.get(holder)));
     }
 
     var bare = new OperationRequest(id, hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
     OperationRequest probe = probeOf(node, id, bare.withoutDefinition());
-    return mayForget(holder, hold) ? probe.withMeta(OperationRequest.FORGOTTEN, "true") : probe;
+    return mayForget(holder, hold.agent().type())
+        ? probe.withMeta(OperationRequest.FORGOTTEN, "true")
+        : probe;
   }
 
   /**
    * Returns whether an instance without a history is no longer under the cluster's control. It may
    * have been renamed, so each stopped resource with its agent must have been probed on its node.
    */
-  private boolean mayForget(Holder holder, Hold hold) {
+  private boolean mayForget(Holder holder, String agentType) {
     if (!disowned.contains(holder) || holder.isConfiguredIn(control.cib())) {
       return false;
     }
     Map<String, String> successors = agentTypes();
-    successors.values().removeIf(type -> !type.isEmpty() && !type.equals(hold.agent().type()));
+    successors.values().removeIf(type -> !type.isEmpty() && !type.equals(agentType));
     guard.holders().stream()
         .map(Holder::resource)
         .filter(Objects::nonNull)

@@ -16,6 +16,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
@@ -69,8 +70,7 @@ record JoinEvaluation(
       boolean irrelevant =
           term.quorate()
               && (fencings.targets().contains(copy.name())
-                  || Takeover.isIrrelevant(
-                      quorum, disk.durable().cib(), state.status(), copy.name()));
+                  || Takeover.isIrrelevant(quorum, disk.cib(), state.status(), copy.name()));
       // An executor's status is verified when it registers.
       if (absent && !irrelevant && !copy.membership().isExecutor() && isMoreReliable(copy)) {
         return true;
@@ -91,7 +91,7 @@ record JoinEvaluation(
   }
 
   /** Returns the node's {@code node_state} with its history, or null if it must be probed. */
-  Element history(String node, FetchResponse state) {
+  @Nullable Element history(String node, FetchResponse state) {
     long statusTerm = state.vote().statusTerm();
     // If the node is rejoining in the same term, this leader still has its history.
     Optional<NodeSnapshot> known =

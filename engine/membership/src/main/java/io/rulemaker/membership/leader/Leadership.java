@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effects;
@@ -87,7 +89,7 @@ public record Leadership(
   private void adoptConfiguration(Takeover start) {
     MemberDocument document = start.document();
     if (document != member().disk().durable()) {
-      member().disk().store(document.writtenIn(), document.cib(), problem -> {});
+      member().disk().store(document.writtenIn(), document.requireCib(), problem -> {});
     }
     QuorumCounter counter = member().quorum().counter();
     start
@@ -95,7 +97,7 @@ public record Leadership(
         .forEach((node, state) -> counter.setAllMembersSeen(node, state.vote().allMembersSeen()));
     member().quorum().adopt(document);
     LocalNode self = member().self();
-    self.lease().use(self.lossDetection(document.cib()), self.nowMs());
+    self.lease().use(self.lossDetection(document.requireCib()), self.nowMs());
   }
 
   /** Returns the initial membership event and the events that no leader has processed. */
@@ -118,7 +120,9 @@ public record Leadership(
     context.promises().collectFromNewFollowers();
     InitialStatuses messages = new InitialStatuses(status, start.sources());
     for (String node : followers.others()) {
-      term().snapshots().sendStatus(node, messages.forVoter(start.votes().get(node).vote()));
+      term()
+          .snapshots()
+          .sendStatus(node, messages.forVoter(requireNonNull(start.votes().get(node)).vote()));
     }
     member().localReports().acknowledged(member().replica().acknowledgements());
   }

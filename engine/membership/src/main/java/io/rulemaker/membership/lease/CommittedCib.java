@@ -29,7 +29,7 @@ public final class CommittedCib {
 
   /** Returns the CIB, without status; callers must not modify it. */
   public Element cib() {
-    return document.cib();
+    return document.requireCib();
   }
 
   public Element configuration() {

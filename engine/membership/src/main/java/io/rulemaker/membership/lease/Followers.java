@@ -1,5 +1,7 @@
 package io.rulemaker.membership.lease;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.controller.Effect;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.Dispatch;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's followers, including itself, and the time of each one's last response. Executors
@@ -67,7 +70,7 @@ public final class Followers {
     executors.put(node, new Follower(instance, self.nowMs(), LONG_AGO_MS));
   }
 
-  private Follower find(String node) {
+  private @Nullable Follower find(String node) {
     return members.getOrDefault(node, executors.get(node));
   }
 
@@ -87,9 +90,14 @@ public final class Followers {
   }
 
   /** Returns the service instance of a follower, or null if the node is not a follower. */
-  public String instance(String node) {
+  public @Nullable String instance(String node) {
     Follower follower = find(node);
     return follower == null ? null : follower.instance;
+  }
+
+  /** Returns the service instance of a node that must be a follower. */
+  public String requireInstance(String node) {
+    return requireNonNull(instance(node), node);
   }
 
   /** Returns the instances of the members among the followers, by node name. */
@@ -101,7 +109,7 @@ public final class Followers {
 
   /** Records that the controller has been informed of a follower. */
   public void markIntroduced(String node) {
-    find(node).introduced = true;
+    requireNonNull(find(node)).introduced = true;
   }
 
   /** Returns whether the controller has been informed of a follower's current service instance. */
@@ -151,7 +159,7 @@ public final class Followers {
   }
 
   List<String> respondedAfterJoinOf(String node) {
-    return respondedSince(find(node).addedMs + 1);
+    return respondedSince(requireNonNull(find(node)).addedMs + 1);
   }
 
   /** Returns the leader and the followers that answered a request sent at or after this time. */
@@ -173,7 +181,7 @@ public final class Followers {
   List<String> silentSince(long sinceMs) {
     List<String> silent = new ArrayList<>(members.keySet());
     silent.removeAll(respondedSince(sinceMs));
-    silent.removeIf(name -> find(name).addedMs >= sinceMs);
+    silent.removeIf(name -> requireNonNull(find(name)).addedMs >= sinceMs);
     return silent;
   }
 }

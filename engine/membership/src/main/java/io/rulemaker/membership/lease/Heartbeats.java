@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a leader's heartbeats, and vote requests to the members that are not its followers. */
 public final class Heartbeats {
@@ -49,7 +50,7 @@ public final class Heartbeats {
   private long lastSentMs;
 
   /** The last heartbeat that was also sent to the registered executors; null before the first. */
-  private Heartbeat lastToAll;
+  private @Nullable Heartbeat lastToAll;
 
   /** When this leader last resumed its heartbeats after a stall of its own, in ms. */
   private long resumedMs = Long.MIN_VALUE;
@@ -121,9 +122,10 @@ public final class Heartbeats {
     List<String> nodes =
         view.executors().stream().filter(node -> !followers.isIntroduced(node)).toList();
     unregisteredSinceMs.keySet().retainAll(Set.copyOf(nodes));
-    nodes.forEach(node -> unregisteredSinceMs.putIfAbsent(node, self.nowMs()));
+    long nowMs = self.nowMs();
     return nodes.stream()
-        .filter(node -> self.nowMs() - unregisteredSinceMs.get(node) < self.leaseMs())
+        .filter(
+            node -> nowMs - unregisteredSinceMs.computeIfAbsent(node, it -> nowMs) < self.leaseMs())
         .toList();
   }
 

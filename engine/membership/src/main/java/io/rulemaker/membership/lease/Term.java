@@ -12,6 +12,7 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A leader's term: its followers, whether they are a quorum, and whether its lease is valid. */
 public final class Term {
@@ -71,7 +72,7 @@ public final class Term {
   }
 
   /** Returns the last known service instance on a node, or null if none is known. */
-  public String instance(String node) {
+  public @Nullable String instance(String node) {
     String following = followers.instance(node);
     return following != null ? following : view.instanceOf(node);
   }

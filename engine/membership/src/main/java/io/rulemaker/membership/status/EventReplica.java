@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A member's copy of the leader's event history. Entries are identified by their time. */
 public final class EventReplica {
@@ -34,7 +35,7 @@ public final class EventReplica {
         .orElse(List.of());
   }
 
-  private static RecordedEvent lastWithQuorum(StatusSnapshot copy) {
+  private static @Nullable RecordedEvent lastWithQuorum(StatusSnapshot copy) {
     return RecordedEvent.parse(copy.events()).stream()
         .filter(entry -> entry.term() > 0)
         .max(BY_TERM_AND_TIME)
@@ -62,7 +63,7 @@ public final class EventReplica {
   }
 
   /** Returns the changes that turn this copy into the given history, or null if there are none. */
-  EventChanges changesTo(List<Element> events) {
+  @Nullable EventChanges changesTo(List<Element> events) {
     // Both lists are in chronological order, so most entries can be matched without parsing them.
     int unchanged = 0;
     Map<Long, Element> removed = new HashMap<>();

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the resource histories of one node that differ from the published ones. An operation result
@@ -46,7 +47,7 @@ final class HistoryTracker {
    * Returns the histories that were modified or appended since the last call; null if a history may
    * have been removed or replaced. The ID of a history never changes.
    */
-  private List<Element> touched(List<Element> histories, Map<String, Element> published) {
+  private @Nullable List<Element> touched(List<Element> histories, Map<String, Element> published) {
     if (histories.size() < compared.size() || published.size() != compared.size()) {
       return null;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the status changes made by a controller step, so that only the delta is sent. The
@@ -44,12 +45,12 @@ public final class StatusPublisher {
   private final Notes notes = new Notes();
   private Element root = new Element("root");
 
-  private List<Reply.Fencing> fencings;
-  private Reply.Findings findings;
-  private Supplier<String> stops = () -> null;
+  private @Nullable List<Reply.Fencing> fencings;
+  private Reply.@Nullable Findings findings;
+  private Supplier<@Nullable String> stops = () -> null;
 
   /** The revision of the event history at the last comparison; null before the first. */
-  private Integer eventsRevision;
+  private @Nullable Integer eventsRevision;
 
   public StatusPublisher(StatusReplica replica, long term) {
     this.replica = replica;
@@ -81,7 +82,7 @@ public final class StatusPublisher {
     return last != null && last.instance().equals(instance) ? last.number() : 0;
   }
 
-  public void publishStopsFrom(Supplier<String> source) {
+  public void publishStopsFrom(Supplier<@Nullable String> source) {
     stops = source;
   }
 
@@ -89,7 +90,7 @@ public final class StatusPublisher {
     return notes;
   }
 
-  public void fencings(List<Reply.Fencing> newest) {
+  public void fencings(@Nullable List<Reply.Fencing> newest) {
     fencings = newest;
   }
 
@@ -129,7 +130,7 @@ public final class StatusPublisher {
    * @param modified the node states that may have changed
    * @param removed the nodes whose state was removed
    */
-  public StatusUpdate changes(
+  public @Nullable StatusUpdate changes(
       Element cib, Collection<NodeState> modified, List<String> removed, boolean settled) {
     StatusUpdate update = compare(cib, modified, removed, settled);
     boolean unchanged =
@@ -173,7 +174,7 @@ public final class StatusPublisher {
         compareEvents(cib.child("status").child(RecordedEvent.SECTION)));
   }
 
-  private EventChanges compareEvents(Element history) {
+  private @Nullable EventChanges compareEvents(Element history) {
     if (history == null || Objects.equals(eventsRevision, history.revision())) {
       return null;
     }
@@ -181,7 +182,7 @@ public final class StatusPublisher {
     return replica.events().changesTo(history.children());
   }
 
-  private NodeChange compare(NodeState state) {
+  private @Nullable NodeChange compare(NodeState state) {
     if (state.name().isEmpty()) {
       return null;
     }
@@ -198,14 +199,14 @@ public final class StatusPublisher {
     if (sameHead && sameAttributes && histories.isEmpty()) {
       return null;
     }
-    boolean confirmed = known == null || becameConfirmed(known.membership(), state);
+    NodeEntry earlier = known == null || becameConfirmed(known.membership(), state) ? null : known;
     return new NodeChange(
         head,
         attributes == null ? null : attributes.copy(),
         histories.changed(),
         histories.removed(),
-        confirmed ? term : known.confirmedTerm(),
-        confirmed ? replica.number() + 1 : known.confirmedNumber());
+        earlier == null ? term : earlier.confirmedTerm(),
+        earlier == null ? replica.number() + 1 : earlier.confirmedNumber());
   }
 
   /**
@@ -218,7 +219,7 @@ public final class StatusPublisher {
         || (now.isExpectedDown() && !before.isExpectedDown());
   }
 
-  static boolean same(Element left, Element right) {
+  static boolean same(@Nullable Element left, @Nullable Element right) {
     return left == null || right == null ? left == right : left.contentEquals(right);
   }
 }

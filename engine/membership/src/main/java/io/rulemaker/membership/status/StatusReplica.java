@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's copy of the leader's status, used to answer clients and to initialize a new leader.
@@ -33,7 +34,7 @@ public final class StatusReplica {
   private long term;
   private long number;
   private Element root = new Element("root");
-  private Element tickets;
+  private @Nullable Element tickets;
   private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
   private List<Reply.Fencing> fencings = List.of();
   private List<String> notes = List.of();
@@ -41,7 +42,7 @@ public final class StatusReplica {
   private Reply.Findings findings = Reply.Findings.NONE;
 
   /** The snapshot of the current version; null until it is needed. */
-  private FullStatus snapshot;
+  private @Nullable FullStatus snapshot;
 
   /** The snapshots of the nodes that have not changed since theirs was taken, by name. */
   private final Map<String, NodeSnapshot> nodeSnapshots = new HashMap<>();
@@ -49,7 +50,7 @@ public final class StatusReplica {
   /** The status of one node: a {@link NodeSnapshot} whose histories are indexed by id. */
   public record NodeEntry(
       Element head,
-      Element attributes,
+      @Nullable Element attributes,
       Map<String, Element> histories,
       long confirmedTerm,
       long confirmedNumber) {
@@ -96,12 +97,12 @@ public final class StatusReplica {
     return events;
   }
 
-  Element tickets() {
+  @Nullable Element tickets() {
     return tickets;
   }
 
   /** Returns the status of a node, or null if there is none. */
-  public NodeEntry node(String name) {
+  public @Nullable NodeEntry node(String name) {
     return nodes.get(name);
   }
 
@@ -188,7 +189,7 @@ public final class StatusReplica {
       tickets = update.tickets();
     }
     if (update.findings() != null) {
-      findings = findings == null ? update.findings() : findings.updatedBy(update.findings());
+      findings = findings.updatedBy(update.findings());
     }
     if (update.fencings() != null) {
       fencings = update.fencings();

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
@@ -33,7 +34,7 @@ public final class DocumentFile {
   public static final class CorruptFileException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    CorruptFileException(String message, Throwable cause) {
+    CorruptFileException(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
   }

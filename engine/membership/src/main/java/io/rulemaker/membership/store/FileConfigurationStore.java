@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
@@ -40,7 +41,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private long newest = -1;
 
   /** The newest file and the state that it holds; null if that is not known for certain. */
-  private Current current;
+  private @Nullable Current current;
 
   private record Current(Version version, MemberDocument document) {}
 
@@ -101,7 +102,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
   }
 
   /** Renames the newest file. Returns null if more than the vote has changed, or if that fails. */
-  private Version storeVote(Current before, MemberDocument document) {
+  private @Nullable Version storeVote(Current before, MemberDocument document) {
     Version renamed = new Version(before.version().number(), document.promised());
     if (renamed.promised() <= before.version().promised()
         || !before.document().withPromise(renamed.promised()).equals(document)) {
@@ -165,13 +166,13 @@ public final class FileConfigurationStore implements ConfigurationStore {
    * @param wanted the version to return, including its configuration; null to list all versions
    * @throws StoreException if the directory cannot be read
    */
-  public List<Reply.StoredVersion> history(String wanted) throws StoreException {
+  public List<Reply.StoredVersion> history(@Nullable String wanted) throws StoreException {
     Map<String, Reply.StoredVersion> found = new LinkedHashMap<>();
     for (Version version : versions()) {
       try {
         Element cib = DocumentFile.read(read(version)).cib();
-        String name = cib == null ? null : CibVersion.of(cib).configuration();
-        if (name != null && (wanted == null || wanted.equals(name))) {
+        String name = cib == null ? "" : CibVersion.of(cib).configuration();
+        if (cib != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
               name,
               new Reply.StoredVersion(
@@ -211,7 +212,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
     return directory + "/" + version.file();
   }
 
-  private static String reason(IOException e) {
+  private static @Nullable String reason(IOException e) {
     return e.getClass() == IOException.class
         ? e.getMessage()
         : e.getClass().getSimpleName() + ": " + e.getMessage();

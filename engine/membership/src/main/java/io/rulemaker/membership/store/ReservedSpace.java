@@ -46,7 +46,7 @@ final class ReservedSpace {
   boolean write(String name, byte[] content, List<String> obsolete) throws IOException {
     List<String> reusable = new ArrayList<>(FILES);
     reusable.addAll(obsolete);
-    String file = null;
+    String file = FILES.get(0);
     long size = 0;
     for (String candidate : reusable) {
       long candidateSize = directory.size(candidate);

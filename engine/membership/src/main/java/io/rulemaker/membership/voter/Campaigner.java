@@ -15,6 +15,7 @@ import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and abandons elections. This class never concludes an election or calls back into the
@@ -34,7 +35,7 @@ final class Campaigner implements Reelection {
   private final Candidacy candidacy;
 
   /** The outcome of persisting this member's vote for itself; null once it has been polled. */
-  private Candidacy.Outcome outcome;
+  private Candidacy.@Nullable Outcome outcome;
 
   Campaigner(MemberContext member, QuorumState state, Candidacy candidacy) {
     this.self = member.self();
@@ -98,7 +99,7 @@ final class Campaigner implements Reelection {
     disk.vote(election.term(), problem -> handleVotePersisted(election, problem));
   }
 
-  private void handleVotePersisted(Election election, String problem) {
+  private void handleVotePersisted(Election election, @Nullable String problem) {
     candidacy.recordPersistTime(election);
     if (state.election() == election) {
       outcome = candidacy.handleVotePersisted(election, problem);

@@ -102,7 +102,7 @@ final class ClientHandler {
 
   private void beginShutdown() {
     self.requestShutdown();
-    out.timer(Timers.ESCALATION, self.options(disk.durable().cib()).shutdownEscalationMs());
+    out.timer(Timers.ESCALATION, self.options(disk.cib()).shutdownEscalationMs());
   }
 
   private void passToLeader(long request, Command command) {
@@ -123,7 +123,7 @@ final class ClientHandler {
   Supplier<Reply.State> captureState(Voting voting) {
     Leadership leading = state.leadership();
     Supplier<Element> configured =
-        leading != null ? leading.captureConfiguration() : disk.durable().cib()::copy;
+        leading != null ? leading.captureConfiguration() : disk.cib()::copy;
     StatusSnapshot status = replica.copy();
     Reply.State summary = stateWithoutCib(voting);
     return () -> summary.with(StatusReplica.addStatus(configured.get(), status), summary.notes());
@@ -150,7 +150,7 @@ final class ClientHandler {
     List<String> notes = new ArrayList<>(replica.notes());
     if (view.isIsolated()) {
       notes.add(ISOLATED_MESSAGE);
-    } else if (view.isBrokered() && self.options(disk.durable().cib()).selfFencesWithoutQuorum()) {
+    } else if (view.isBrokered() && self.options(disk.cib()).selfFencesWithoutQuorum()) {
       notes.add(SELF_FENCING_MESSAGE);
     }
     return new Reply.State(

@@ -16,6 +16,7 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the operator's decision to continue from this member's configuration, even though that
@@ -47,13 +48,13 @@ record DisasterRecovery(
     view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
-    Element cib = disk.durable().cib().copy();
+    Element cib = disk.cib().copy();
     PossiblyActiveNodes.writeStopped(cib, List.of()); // They may have rejoined in a lost version.
     disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
   }
 
-  private Reply complete(long term, String problem) {
+  private Reply complete(long term, @Nullable String problem) {
     if (problem != null) {
       String reason = "Cannot persist the recovery: %s. Fix the data directory and try again.";
       return Reply.invalid(reason.formatted(problem));
@@ -73,7 +74,7 @@ record DisasterRecovery(
     return new Reply.Done("Recovered from the configuration of " + self.name());
   }
 
-  private Reply refusal() {
+  private @Nullable Reply refusal() {
     Follower following = state.follower();
     if (state.isQuorate()) {
       return invalid("the cluster has quorum, and restored members catch up automatically.");
@@ -100,7 +101,7 @@ record DisasterRecovery(
   }
 
   /** Returns a rejection unless this member has the newest CIB of all connected members. */
-  private Reply rejectIfNewerCibExists(Leadership leading) {
+  private @Nullable Reply rejectIfNewerCibExists(@Nullable Leadership leading) {
     for (String member : view.others()) {
       if (leading != null && leading.term().followers().has(member)) {
         continue; // A leader's CIB is at least as new as those of its followers.

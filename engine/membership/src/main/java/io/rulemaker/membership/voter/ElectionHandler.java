@@ -1,5 +1,7 @@
 package io.rulemaker.membership.voter;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
@@ -114,7 +116,7 @@ record ElectionHandler(
       campaigner.abandonElection();
       out.timer(Timers.ELECTION, retry.delayMs());
     } else if (outcome instanceof Candidacy.Outcome.Lead) {
-      lead(state.election());
+      lead(requireNonNull(state.election()));
     }
   }
 

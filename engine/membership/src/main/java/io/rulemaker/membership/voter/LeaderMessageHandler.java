@@ -24,6 +24,7 @@ import io.rulemaker.membership.status.InitialStatuses;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the messages that a follower receives from its leader: it responds to heartbeats, keeps
@@ -44,7 +45,7 @@ final class LeaderMessageHandler {
   private boolean departing;
 
   /** The newest configuration received from a leader; null before the first. */
-  private MemberMessage.Replicate newestReplicate;
+  private MemberMessage.@Nullable Replicate newestReplicate;
 
   /** The term whose full status was requested and has not arrived yet; 0 if there is none. */
   private long resyncTerm;
@@ -87,7 +88,8 @@ final class LeaderMessageHandler {
    *
    * @param previous the state of this member; null if it is not a follower yet
    */
-  Follower handleHeartbeat(Follower previous, String leader, MemberMessage.Heartbeat heartbeat) {
+  Follower handleHeartbeat(
+      @Nullable Follower previous, String leader, MemberMessage.Heartbeat heartbeat) {
     self.lease().use(heartbeat.lossDetection(), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
@@ -131,7 +133,7 @@ final class LeaderMessageHandler {
    * receive messages. A heartbeat shows that by echoing a new response of this member, or by
    * reporting a quorum, which has responded within the last lease.
    */
-  private long abandonAtMs(Follower previous, MemberMessage.Heartbeat heartbeat) {
+  private long abandonAtMs(@Nullable Follower previous, MemberMessage.Heartbeat heartbeat) {
     long renewedMs = self.nowMs() + self.responseTimeoutMs();
     if (previous == null || previous.leaseUntilMs() != heartbeat.validUntilMs(self.instance())) {
       return renewedMs;
@@ -157,7 +159,8 @@ final class LeaderMessageHandler {
    * @param following the state of this member; null if it is not a follower
    * @return the response to this node's leave request, after which the node may exit
    */
-  Optional<MemberMessage.LeaveResponse> handle(Follower following, String sender, Message message) {
+  Optional<MemberMessage.LeaveResponse> handle(
+      @Nullable Follower following, String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {
       rejectAction(Dispatch.unwrap(message));
       return Optional.empty();

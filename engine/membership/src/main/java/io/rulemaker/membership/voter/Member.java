@@ -1,5 +1,7 @@
 package io.rulemaker.membership.voter;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
@@ -36,6 +38,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster member as a pure state machine that maps an input and the time to outputs.
@@ -67,7 +70,7 @@ public final class Member implements Participant {
   private long countedOnUntilMs = Long.MIN_VALUE;
 
   /** Creates a member from its last persisted state, which is null on the first start. */
-  public Member(MemberSettings settings, PolicySet rules, MemberDocument document) {
+  public Member(MemberSettings settings, PolicySet rules, @Nullable MemberDocument document) {
     member = MemberContext.create(settings, rules, usable(document));
     self = member.self();
     out = member.out();
@@ -104,7 +107,7 @@ public final class Member implements Participant {
             role);
   }
 
-  private static MemberDocument usable(MemberDocument document) {
+  private static MemberDocument usable(@Nullable MemberDocument document) {
     if (document != null && document.cib() != null) {
       return document;
     }
@@ -187,7 +190,7 @@ public final class Member implements Participant {
 
   @Override
   public boolean supersedesOtherLeaders() {
-    return leads() && state.leadership().term().hadQuorum();
+    return leads() && requireNonNull(state.leadership()).term().hadQuorum();
   }
 
   @Override
@@ -332,7 +335,7 @@ public final class Member implements Participant {
     }
   }
 
-  private void completeWrite(long writeId, String problem) {
+  private void completeWrite(long writeId, @Nullable String problem) {
     for (Disk.Callback callback : member.disk().complete(writeId, problem)) {
       callback.done(problem);
       elections.handleCompletedWrite();

@@ -2,6 +2,7 @@ package io.rulemaker.membership.voter;
 
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.Leadership;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a member in the election protocol. {@link QuorumState} lists the transitions. */
 sealed interface MemberState {
@@ -17,7 +18,7 @@ sealed interface MemberState {
    * @param incumbent the previous follower state, if this member is re-electing its current leader
    *     and that leader has quorum; otherwise null
    */
-  record Voted(String candidate, Follower incumbent) implements MemberState {}
+  record Voted(String candidate, @Nullable Follower incumbent) implements MemberState {}
 
   /**
    * The member accepts the actions and updates of a leader.
@@ -41,12 +42,12 @@ sealed interface MemberState {
   record Reelecting(Leadership leadership, Election election) implements MemberState {}
 
   /** Returns the leadership of a {@link Leader} or {@link Reelecting} member; otherwise null. */
-  default Leadership leadership() {
+  default @Nullable Leadership leadership() {
     return null;
   }
 
   /** Returns the election of a {@link Candidate} or {@link Reelecting} member; otherwise null. */
-  default Election election() {
+  default @Nullable Election election() {
     return null;
   }
 
@@ -54,7 +55,7 @@ sealed interface MemberState {
    * Returns the candidate or leader that this member voted for, or null unless it is {@link Voted}
    * or a {@link Follower}.
    */
-  default String votedFor() {
+  default @Nullable String votedFor() {
     return this instanceof Follower follower
         ? follower.leader()
         : this instanceof Voted voted ? voted.candidate() : null;

@@ -13,9 +13,11 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.status.StatusReplica;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Routes each message from another node to the responsible component of this member. */
 record MessageHandler(
@@ -86,7 +88,7 @@ record MessageHandler(
     } else if (message instanceof MemberMessage.ForwardResponse response) {
       requests.relay(response.id(), response.reply());
     } else if (state.leadership() != null) {
-      handleAsLeader(sender, message);
+      handleAsLeader(state.leadership(), sender, message);
     } else if (message instanceof MemberMessage.RegisterExecutor registration) {
       // Either the member list of the executor is out of date, or its term exceeds the leader's.
       view.observeTerm(registration.term());
@@ -120,7 +122,7 @@ record MessageHandler(
   }
 
   /** Returns the service instance that asks to join with a message; null for other messages. */
-  private static String instanceIn(Message message) {
+  private static @Nullable String instanceIn(Message message) {
     if (message instanceof MemberMessage.Hello hello) {
       return hello.instance();
     } else if (message instanceof MemberMessage.VoteResponse vote) {
@@ -131,11 +133,11 @@ record MessageHandler(
     return message instanceof MemberMessage.RegisterExecutor executor ? executor.instance() : null;
   }
 
-  private void handleAsLeader(String sender, Message message) {
+  private void handleAsLeader(Leadership leader, String sender, Message message) {
     if (message instanceof MemberMessage.ForwardRequest request
         && request.command() instanceof Command.Query
         && !view.isMember(sender)
-        && state.leadership().term().followers().has(sender)) {
+        && leader.term().followers().has(sender)) {
       // Executors have no copy of the status, so the leader answers their queries.
       Supplier<Reply.State> captured = clients.captureState(Voting.NONE);
       out.add(
@@ -145,7 +147,7 @@ record MessageHandler(
                   new MemberOutput.Send(
                       sender, new MemberMessage.ForwardResponse(request.id(), reply))));
     } else {
-      state.leadership().messages().handle(sender, message);
+      leader.messages().handle(sender, message);
     }
   }
 

@@ -12,6 +12,7 @@ import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the {@link MemberState}, and performs and validates all transitions. A member starts as
@@ -52,15 +53,15 @@ final class QuorumState {
   }
 
   /** Returns the current state if this member is a follower; otherwise null. */
-  Follower follower() {
+  @Nullable Follower follower() {
     return current instanceof Follower follower ? follower : null;
   }
 
-  Leadership leadership() {
+  @Nullable Leadership leadership() {
     return current.leadership();
   }
 
-  Election election() {
+  @Nullable Election election() {
     return current.election();
   }
 
@@ -85,12 +86,12 @@ final class QuorumState {
    */
   void transitionTo(MemberState next) {
     Invariant.check(
-        TRANSITIONS.get(current.getClass()).contains(next.getClass()),
+        TRANSITIONS.getOrDefault(current.getClass(), Set.of()).contains(next.getClass()),
         "a member changes its state only as the transition table allows",
         current.getClass().getSimpleName(),
         next.getClass().getSimpleName());
     Invariant.check(
-        !(next instanceof Follower) || next.votedFor().equals(current.votedFor()),
+        !(next instanceof Follower follower) || follower.leader().equals(current.votedFor()),
         "a member follows only the leader that it voted for");
     current = next;
   }

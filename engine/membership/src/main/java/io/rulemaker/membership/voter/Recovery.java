@@ -13,6 +13,7 @@ import io.rulemaker.membership.core.WitnessVote;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a member out of elections while its disk may lack earlier votes or committed changes,
@@ -64,11 +65,10 @@ final class Recovery {
   }
 
   /** Returns another member's recent announcement, or null if it is not known to be recovering. */
-  MemberMessage.Recovering announcementOf(String member) {
+  MemberMessage.@Nullable Recovering announcementOf(String member) {
     Announcement last = announcements.get(member);
-    boolean recent =
-        last != null && self.nowMs() - last.receivedMs() <= ANNOUNCEMENT_LEASES * self.leaseMs();
-    return recent ? last.message() : null;
+    long oldestMs = self.nowMs() - ANNOUNCEMENT_LEASES * self.leaseMs();
+    return last != null && last.receivedMs() >= oldestMs ? last.message() : null;
   }
 
   /** Returns the connected members that are recovering, including this one. */

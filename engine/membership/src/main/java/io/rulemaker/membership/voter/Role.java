@@ -1,5 +1,7 @@
 package io.rulemaker.membership.voter;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
@@ -128,10 +130,11 @@ final class Role {
 
   void handleVoteRequest(String candidate, VoteRequest request) {
     if (votes.rejectIfForbidden(candidate, request)) {
-      if (state.current() instanceof MemberState.Leader && request.term() > disk.promised()) {
+      if (state.current() instanceof MemberState.Leader leader
+          && request.term() > disk.promised()) {
         // The candidate may still be listed as a follower, and would soon lead a minority. If it
         // can receive, it rejects this request, and a re-election admits it.
-        state.leadership().term().heartbeats().requestVote(candidate);
+        leader.leadership().term().heartbeats().requestVote(candidate);
       }
       return;
     }
@@ -210,7 +213,7 @@ final class Role {
 
   void handleLeaderLoss() {
     votes.recordLeaderLoss();
-    candidacy.timer().recordLeaderLoss(state.follower().leader());
+    candidacy.timer().recordLeaderLoss(requireNonNull(state.follower()).leader());
     state.transitionTo(new Unattached());
     view.broadcastHello(); // The Hello prompts any candidate that this member rejected to retry.
     out.cancel(Timers.LEADER_SILENT);

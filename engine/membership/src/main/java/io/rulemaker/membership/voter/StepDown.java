@@ -57,7 +57,7 @@ final class StepDown {
 
   /** Ends the leadership without notifying the followers. */
   void endLeadership(String reason) {
-    state.leadership().end(reason);
+    state.ifLeading(leader -> leader.end(reason));
     state.endLeadership();
     timer.recordTermEnd();
     requests.handleLeaderLoss();

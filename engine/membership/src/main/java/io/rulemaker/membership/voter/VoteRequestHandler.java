@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a member grants its vote. The member responds only after persisting the vote, so
@@ -102,7 +103,7 @@ final class VoteRequestHandler {
    * re-elected, returns the previous follower state until that times out, so that a flapping member
    * cannot take over during the re-election.
    */
-  private Follower supportedLeader() {
+  private @Nullable Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {
       Follower incumbent = voted.incumbent();
       boolean valid =
@@ -161,7 +162,8 @@ final class VoteRequestHandler {
         });
   }
 
-  private void reject(String candidate, VoteRequest request, String leader, String reason) {
+  private void reject(
+      String candidate, VoteRequest request, @Nullable String leader, String reason) {
     out.send(
         candidate,
         new MemberMessage.VoteRejection(request.term(), disk.promised(), leader, reason));
@@ -174,7 +176,7 @@ final class VoteRequestHandler {
         new FetchResponse(
             request.number(),
             response(request.term()),
-            request.configuration() ? disk.durable().cib() : null,
+            request.configuration() ? disk.cib() : null,
             status(request.status()),
             localReports.acknowledged(),
             localReports.unacknowledged(),
@@ -182,7 +184,7 @@ final class VoteRequestHandler {
             localActions.holdings().all()));
   }
 
-  private StatusSnapshot status(StatusScope scope) {
+  private @Nullable StatusSnapshot status(StatusScope scope) {
     return switch (scope) {
       case NONE -> null;
       case OWN_HISTORIES ->

@@ -7,7 +7,9 @@ import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.core.TermFilter;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The witness's vote in one cluster, which only one member can hold at a time. Like a voting
@@ -33,10 +35,10 @@ public final class Witness {
   public record WitnessState(
       String witness,
       long term,
-      String holder,
+      @Nullable String holder,
       long leaseMs,
       ConfigurationVersion kept,
-      String stopDigest) {
+      @Nullable String stopDigest) {
     public WitnessState {
       Require.name(witness, "witness");
       Require.term(term, "term");
@@ -108,21 +110,21 @@ public final class Witness {
         ballot,
         next);
     Invariant.check(
-        next.holder().equals(ballot.holder()) || nowMs >= heldUntilMs,
+        Objects.equals(next.holder(), ballot.holder()) || nowMs >= heldUntilMs,
         "the witness changes the holder only after the lease has ended",
         ballot,
         next);
   }
 
   private WitnessState afterGrant(WitnessVoteRequest request, long leaseMs) {
-    boolean newer =
-        request.minVersion() != null && request.minVersion().compareTo(ballot.kept()) > 0;
+    ConfigurationVersion version = Objects.requireNonNullElse(request.minVersion(), ballot.kept());
+    boolean newer = version.compareTo(ballot.kept()) > 0;
     return new WitnessState(
         ballot.witness(),
         request.term(),
         request.node(),
         leaseMs,
-        newer ? request.minVersion() : ballot.kept(),
+        newer ? version : ballot.kept(),
         newer ? request.stopDigest() : ballot.stopDigest());
   }
 
@@ -130,7 +132,7 @@ public final class Witness {
     return ballot;
   }
 
-  private Refusal refusal(WitnessVoteRequest request, long nowMs) {
+  private @Nullable Refusal refusal(WitnessVoteRequest request, long nowMs) {
     if (TermFilter.highestTermIn(request) > TermFilter.voterLimit(ballot.term())) {
       return Refusal.IMPLAUSIBLE;
     }

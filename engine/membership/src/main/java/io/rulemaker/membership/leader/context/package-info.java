@@ -1,2 +1,5 @@
 /** The shared components that the other leader packages depend on. */
+@NullMarked
 package io.rulemaker.membership.leader.context;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Increment;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.status.NodeState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates values such as {@code value++}, which increment a transient attribute (L-26). The
@@ -27,7 +28,7 @@ public final class Attributes {
   }
 
   /** Returns the current value of the attribute that a change refers to, or null if it is unset. */
-  public static String currentValue(AttributeChanged change, Element cib) {
+  public static @Nullable String currentValue(AttributeChanged change, Element cib) {
     return NodeState.of(cib, change.node()).attribute(change.name(), change.forAgents());
   }
 }

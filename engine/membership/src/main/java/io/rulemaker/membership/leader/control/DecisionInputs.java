@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.control;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
@@ -13,8 +15,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the input of each decision for operators, in the pe-input, pe-warn or pe-error series,
@@ -26,14 +28,14 @@ public final class DecisionInputs {
   private static final String WARNING = "pe-warn";
   private static final String ERROR = "pe-error";
 
-  /** The default number of inputs kept per series. */
-  private static final Map<String, Integer> LIMITS =
-      Map.of(INPUT, 4000, WARNING, 5000, ERROR, 5000);
+  // The default numbers of inputs that a series keeps.
+  private static final int KEPT_INPUTS = 4000;
+  private static final int KEPT_PROBLEMS = 5000;
 
   private final Outbox out;
   private final Deque<MemberOutput.SaveInput> queued = new ArrayDeque<>();
   private Set<String> notes = Set.of();
-  private Element input;
+  private @Nullable Element input;
 
   DecisionInputs(Outbox out) {
     this.out = out;
@@ -54,8 +56,8 @@ public final class DecisionInputs {
     List<Problem> problems = decision.problems();
     String series = series(problems, decision);
     String limit = decision.properties().get(series + "-series-max");
-    queued.add(
-        new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
+    int kept = Integers.parse(limit, series.equals(INPUT) ? KEPT_INPUTS : KEPT_PROBLEMS);
+    queued.add(new MemberOutput.SaveInput(0, series, kept, requireNonNull(input)));
     Set<String> before = notes;
     notes = new LinkedHashSet<>(problems.stream().map(Problem::toString).toList());
     notes.addAll(decision.hints());

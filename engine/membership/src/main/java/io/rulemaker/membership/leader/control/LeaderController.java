@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.control;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's {@link Controller}, with its decisions, its timers and the publication of its status.
@@ -57,13 +60,13 @@ public final class LeaderController {
   private boolean started;
   private long lastDecided;
   private long lastCompleted;
-  private SharedConfiguration shared;
+  private @Nullable SharedConfiguration shared;
 
   /** An unchanging copy of one revision of the controller's configuration. */
   private record SharedConfiguration(Element source, int revision, Element copy) {}
 
   /** The most recent decision request, whether or not it has been answered. */
-  private MemberOutput.Decide request;
+  private MemberOutput.@Nullable Decide request;
 
   public LeaderController(
       MemberContext member,
@@ -129,14 +132,14 @@ public final class LeaderController {
    * Returns the no-quorum-policy that executors apply when they lose the leader, or null before the
    * first decision.
    */
-  public String noQuorumPolicy() {
+  public @Nullable String noQuorumPolicy() {
     return controller.decision() == null
         ? null
         : controller.decision().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns whether nodes are unfenced when they join; null before the first decision. */
-  public Boolean usesStorageFencing() {
+  public @Nullable Boolean usesStorageFencing() {
     TransitionPlan last = controller.decision();
     return last == null ? null : fences() && last.unfencingInUse();
   }
@@ -148,7 +151,7 @@ public final class LeaderController {
   }
 
   /** Returns a node as of the last decision; null if it is unknown or there was no decision. */
-  public ObservedNode nodeNamed(String name) {
+  public @Nullable ObservedNode nodeNamed(String name) {
     TransitionPlan last = controller.decision();
     return last == null ? null : last.node(name);
   }
@@ -174,7 +177,7 @@ public final class LeaderController {
     return effects;
   }
 
-  private Decision beginDecision(ClusterSnapshot snapshot) {
+  private @Nullable Decision beginDecision(ClusterSnapshot snapshot) {
     policies.begin(snapshot.cib());
     recorder.deciding();
     term.guard().beginDecision();
@@ -202,7 +205,7 @@ public final class LeaderController {
   public boolean acceptDecision(TransitionPlan decision) {
     boolean complete = policies.succeeded(decision.policies());
     if (!complete) {
-      requestDecision(request.snapshot());
+      requestDecision(requireNonNull(request).snapshot());
     }
     return complete;
   }
@@ -217,7 +220,7 @@ public final class LeaderController {
   public boolean retryFailedDecision(MemberInput.DecisionFailed failure) {
     boolean retry = policies.failed(failure);
     if (retry) {
-      requestDecision(request.snapshot());
+      requestDecision(requireNonNull(request).snapshot());
     }
     return retry;
   }

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.control;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.core.LocalPolicies;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the policy files for a leader's decisions, and disables each file that fails until an
@@ -54,7 +57,7 @@ public final class PolicySelector {
   private boolean repeated;
 
   /** The local files of the current decision; null before the first decision. */
-  private MemberInput.PoliciesLoaded local;
+  private MemberInput.@Nullable PoliciesLoaded local;
 
   /**
    * Creates a selector from the policy record in a CIB.
@@ -161,7 +164,7 @@ public final class PolicySelector {
       attempted++; // A rule can fail merely because the later files are missing.
     } else if (named.isPresent() || searching) {
       PolicySource source = named.orElse(enabled.get(attempted - 1));
-      boolean isLocal = local.files().contains(source);
+      boolean isLocal = requireNonNull(local).files().contains(source);
       String digest = failure.compilerUnavailable() ? "" : source.digest();
       disable(new DisabledPolicy(source.file(), digest, isLocal, reason));
       if (failure.compilerUnavailable()) {
@@ -196,7 +199,7 @@ public final class PolicySelector {
   }
 
   /** Records why a member cannot use a policy. A null problem clears the entry. */
-  public void usableBy(String node, String problem) {
+  public void usableBy(String node, @Nullable String problem) {
     known = known.usableBy(node, problem);
   }
 

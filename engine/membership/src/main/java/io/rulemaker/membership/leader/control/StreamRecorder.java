@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the latest controller steps for clients that are making a recording. Nothing is buffered
@@ -54,8 +55,8 @@ public final class StreamRecorder {
   private long segmentStart;
   private long polledMs;
   private boolean segmentRequested;
-  private SegmentBegun pendingCheckpoint;
-  private PolicyRecord recordedPolicies;
+  private @Nullable SegmentBegun pendingCheckpoint;
+  private @Nullable PolicyRecord recordedPolicies;
 
   /** A line of the recording. A step's decisions are not in {@code what}, but in the list. */
   private record Line(long number, long atMs, Recording what, List<MadeDecision> decisions) {
@@ -183,7 +184,7 @@ public final class StreamRecorder {
   }
 
   /** Returns the disabled policies of the last decision, or null if they are already recorded. */
-  private Element changedPolicyRecord() {
+  private @Nullable Element changedPolicyRecord() {
     PolicyRecord before = recordedPolicies;
     recordedPolicies = PolicyRecord.of(controller.cib()).schedulerInput();
     Element attributes = new Element("policies");

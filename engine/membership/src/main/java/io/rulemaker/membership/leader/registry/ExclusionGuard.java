@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces mutual exclusion: tracks what each node may be running, and determines whether a start,
@@ -56,7 +59,8 @@ public final class ExclusionGuard {
    * @param instance the service instance that reported the holdings; null if none has
    * @param lastReport the number of the last report that the reported holdings included
    */
-  private record NodeRecord(Contact contact, String instance, long lastReport, Holdings holdings) {
+  private record NodeRecord(
+      Contact contact, @Nullable String instance, long lastReport, Holdings holdings) {
     NodeRecord(Contact contact, Collection<Hold> holds) {
       this(contact, null, 0, new Holdings(holds));
     }
@@ -69,10 +73,7 @@ public final class ExclusionGuard {
         if (!nodes.containsKey(each.node())) {
           put(each.node(), new NodeRecord(Contact.LEFT, List.of()));
         }
-        nodes
-            .get(each.node())
-            .holdings()
-            .add(Hold.possible(each.resource(), null, each.promoted()));
+        recordOf(each.node()).holdings().add(Hold.possible(each.resource(), null, each.promoted()));
       } else {
         arrivals.add(each);
       }
@@ -155,6 +156,10 @@ public final class ExclusionGuard {
     setContact(node, Contact.AWAITED);
   }
 
+  private NodeRecord recordOf(String node) {
+    return requireNonNull(nodes.get(node), node);
+  }
+
   private void setContact(String node, Contact contact) {
     NodeRecord old = nodes.get(node);
     if (old != null) {
@@ -175,10 +180,10 @@ public final class ExclusionGuard {
       Holder holder = Holder.connected(node, action.request().resource());
       if (action.request().is(Task.STOP)
           && hasState(holder, Hold.State.CONFIRMED)
-          && holdOf(holder).migrationTarget() == null) {
+          && requireNonNull(holdOf(holder)).migrationTarget() == null) {
         restartable.put(holder, true);
       }
-      nodes.get(node).holdings().begin(action);
+      recordOf(node).holdings().begin(action);
       arrivalOf(action.request()).ifPresent(arrivals::add);
     }
   }
@@ -270,18 +275,16 @@ public final class ExclusionGuard {
     boolean held = !holds(lost, id).isEmpty();
     if (isRestart(node, request)) {
       // A node that has not reported may run a surplus instance from before a change of the clone.
-      boolean cloned = restartable.get(Holder.connected(node, request.resource()));
+      boolean cloned = requireNonNull(restartable.get(Holder.connected(node, request.resource())));
       Predicate<String> mayHold =
           name ->
               !holds(name, id).isEmpty()
-                  || (cloned
-                      && contact(name) == Contact.LOST
-                      && nodes.get(name).instance() == null);
+                  || (cloned && contact(name) == Contact.LOST && recordOf(name).instance() == null);
       return mayHold.test(lost)
           && nodes.keySet().stream().filter(mayHold).count() >= limit(request, "clone_max");
     }
     // An executor follows only a leader with quorum, so what it reported in this term is complete.
-    return held || nodes.get(lost).instance() == null || !excluded.test(lost);
+    return held || recordOf(lost).instance() == null || !excluded.test(lost);
   }
 
   /** Returns whether a request starts an instance on the node on which it was just stopped. */
@@ -330,8 +333,8 @@ public final class ExclusionGuard {
   }
 
   /** Returns the relation of a node to this leader; null if the node is down. */
-  public Contact contact(String node) {
-    return nodes.containsKey(node) ? nodes.get(node).contact() : null;
+  public @Nullable Contact contact(String node) {
+    return nodes.containsKey(node) ? recordOf(node).contact() : null;
   }
 
   /** Returns the nodes that have the given relation to this leader. */
@@ -343,12 +346,12 @@ public final class ExclusionGuard {
   /** Returns the known holds of a node. */
   public List<Hold> holds(String node) {
     return nodes.containsKey(node)
-        ? withArrivals(node, nodes.get(node).holdings().all())
+        ? withArrivals(node, recordOf(node).holdings().all())
         : List.of();
   }
 
   private List<Hold> holds(String node, String primitive) {
-    return withArrivals(node, nodes.get(node).holdings().of(primitive)).stream()
+    return withArrivals(node, recordOf(node).holdings().of(primitive)).stream()
         .filter(hold -> InstanceIds.stripInstanceNumber(hold.resource()).equals(primitive))
         .toList();
   }
@@ -401,19 +404,24 @@ public final class ExclusionGuard {
     doubted.removeIf(holder -> !hasState(holder, Hold.State.DOUBTFUL));
     for (Holder each : doubted) {
       holders.add(
-          new Holder(each.node(), Contact.DOUBTFUL, each.resource(), holdOf(each).promoted()));
+          new Holder(
+              each.node(),
+              Contact.DOUBTFUL,
+              each.resource(),
+              requireNonNull(holdOf(each)).promoted()));
     }
     return holders;
   }
 
   private boolean hasState(Holder holder, Hold.State state) {
-    return holdOf(holder) != null && holdOf(holder).state() == state;
+    Hold hold = holdOf(holder);
+    return hold != null && hold.state() == state;
   }
 
   /** Returns what the finished actions have left active on an admitted node; null if nothing. */
-  public Hold holdOf(Holder holder) {
+  public @Nullable Hold holdOf(Holder holder) {
     return contact(holder.node()) == Contact.ADMITTED
-        ? nodes.get(holder.node()).holdings().get(holder.resource())
+        ? recordOf(holder.node()).holdings().get(holder.resource())
         : null;
   }
 

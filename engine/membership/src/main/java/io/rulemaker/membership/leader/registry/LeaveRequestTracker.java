@@ -150,7 +150,7 @@ public final class LeaveRequestTracker {
       if (node.equals(self.name())) {
         canExit = true;
       } else {
-        String instance = term.followers().instance(node);
+        String instance = term.followers().requireInstance(node);
         out.send(
             node, new MemberMessage.LeaveResponse(term.number(), instance, isCommitted.test(node)));
       }

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.membership.core.MemberView;
@@ -69,7 +71,7 @@ public final class RegistrationBarrier {
     List<PerformOperation> actions = new ArrayList<>();
     for (String node : List.copyOf(deferred.keySet())) {
       if (!isAwaited(node)
-          && deferred.get(node).stream().allMatch(isCommitted)
+          && requireNonNull(deferred.get(node)).stream().allMatch(isCommitted)
           && !term.guard().isLeaseInDoubt()) {
         actions.addAll(deferred.remove(node));
       }
@@ -83,7 +85,7 @@ public final class RegistrationBarrier {
         deferredActions().filter(action -> ControllerTimer.of(action).equals(timer)).findFirst();
     found.ifPresent(
         action -> {
-          deferred.get(action.node()).remove(action);
+          requireNonNull(deferred.get(action.node())).remove(action);
           expired.add(action);
         });
     return found;

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that shut down without leaving a resource running, and need no fencing. Each record
@@ -106,10 +107,10 @@ public final class StoppedMembers {
   }
 
   /** Returns the value of {@link StatusReplica#STOPS}; null if all stops are committed. */
-  public String uncommittedStops() {
-    return uncommitted.keySet().stream()
-        .filter(members::contains)
-        .map(node -> word(node, uncommitted.get(node)))
+  public @Nullable String uncommittedStops() {
+    return uncommitted.entrySet().stream()
+        .filter(stop -> members.contains(stop.getKey()))
+        .map(stop -> word(stop.getKey(), stop.getValue()))
         .reduce((left, right) -> left + " " + right)
         .orElse(null);
   }

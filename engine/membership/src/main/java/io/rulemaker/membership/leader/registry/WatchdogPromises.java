@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records each member's promise to self-fence ({@link Watchdogs}) in the status, where the
@@ -205,7 +206,7 @@ public final class WatchdogPromises {
     return Optional.of(attributeChange(node, wanted.map(WatchdogPromise::value).orElse(null)));
   }
 
-  private static Event attributeChange(String node, String value) {
+  private static Event attributeChange(String node, @Nullable String value) {
     return new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
@@ -10,26 +12,27 @@ import io.rulemaker.membership.Reply;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A pending configuration change. It has no client if the leader initiated it. */
 final class ConfigurationChange {
   /** The new configuration; null to keep the current one. */
-  Element configuration;
+  @Nullable Element configuration;
 
   final String what;
   String origin = Housekeeping.ORIGIN;
 
   /** The version that the change is based on; see {@link Command.ChangeConfiguration#expected}. */
-  String expected;
+  @Nullable String expected;
 
   /** Receives the reply; null if there is no client, or the client has already been answered. */
-  Consumer<Reply> client;
+  @Nullable Consumer<Reply> client;
 
   /** The requesting user, if ACLs may apply; otherwise null. */
-  Command.OnBehalfOf requester;
+  Command.@Nullable OnBehalfOf requester;
 
   /** When the expected version was written; see {@link Command.ChangeConfiguration#written}. */
-  String written;
+  @Nullable String written;
 
   /**
    * The time until an unconfirmed change is reverted; see {@link
@@ -44,34 +47,37 @@ final class ConfigurationChange {
   boolean forced;
 
   /** The new policies that passed the check on all members; null before that check. */
-  Element agreed;
+  @Nullable Element agreed;
 
   /** The voters after this change is committed; null if unchanged. */
-  Voters voters;
+  @Nullable Voters voters;
 
   /** The update that this change makes to the member list; null if none. */
-  UnaryOperator<Members> members;
+  @Nullable UnaryOperator<Members> members;
 
   /** The ticket change committed together with this change; null if none. */
-  Event.TicketChanged ticket;
+  Event.@Nullable TicketChanged ticket;
 
   /** The version of a partially replicated CIB that this change supersedes; null if none. */
-  CibVersion insteadOf;
+  @Nullable CibVersion insteadOf;
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */
-  Element cib;
+  @Nullable Element cib;
 
   /** The warnings for the client; set by {@link DocumentBuilder}. */
   List<String> warnings = List.of();
 
-  ConfigurationChange(Element configuration, String what, Consumer<Reply> client) {
+  ConfigurationChange(
+      @Nullable Element configuration, String what, @Nullable Consumer<Reply> client) {
     this.configuration = configuration;
     this.what = what;
     this.client = client;
   }
 
   ConfigurationChange(
-      Command.ChangeConfiguration command, Command.OnBehalfOf requester, Consumer<Reply> client) {
+      Command.ChangeConfiguration command,
+      Command.@Nullable OnBehalfOf requester,
+      @Nullable Consumer<Reply> client) {
     this(command.configuration(), command.what(), client);
     this.origin = command.origin();
     this.expected = command.expected();
@@ -80,6 +86,11 @@ final class ConfigurationChange {
     this.adminEpoch = command.adminEpoch();
     this.forced = command.forced();
     this.requester = requester;
+  }
+
+  /** Returns the CIB of a change that has been built. */
+  Element cib() {
+    return requireNonNull(cib);
   }
 
   /** Replies to the client, if one is waiting. */

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.IntegrationCredentials;
@@ -53,7 +55,7 @@ record DocumentBuilder(
     if (change.requester != null) {
       try {
         Access access = new Access(change.requester, active, self.wallMs());
-        change.configuration = access.authorize(change.configuration);
+        change.configuration = access.authorize(requireNonNull(change.configuration));
         if (change.adminEpoch > version.adminEpoch()) {
           access.requireUnrestricted("raise admin_epoch");
         }
@@ -74,27 +76,28 @@ record DocumentBuilder(
     try {
       writeMembers(change, active);
     } catch (Require.InvalidFieldException e) {
-      return Optional.of(ConfigurationChange.rejection(Kind.INVALID, e.getMessage()));
+      return Optional.of(
+          ConfigurationChange.rejection(Kind.INVALID, requireNonNull(e.getMessage())));
     }
-    records.writeTo(change.cib);
+    records.writeTo(change.cib());
     if (change.undoAfterMs != 0) {
-      UnconfirmedChange.remove(change.cib);
+      UnconfirmedChange.remove(change.cib());
     }
     if (change.configuration == null) {
       // Increment only num_updates, so that clients see an unchanged configuration version.
-      version.afterStatusChange().writeTo(change.cib);
+      version.afterStatusChange().writeTo(change.cib());
       return change.members == null
           ? Optional.empty()
-          : newQuorumError(change.cib, active)
+          : newQuorumError(change.cib(), active)
               .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
     }
     writeConfiguration(change, version);
     return change.client == null
         ? Optional.empty()
-        : CibValidator.problem(change.cib)
-            .or(() -> newTimeoutError(change.cib, active))
-            .or(() -> newQuorumError(change.cib, active))
-            .or(() -> deletions.problem(active, change.cib, change.forced))
+        : CibValidator.problem(change.cib())
+            .or(() -> newTimeoutError(change.cib(), active))
+            .or(() -> newQuorumError(change.cib(), active))
+            .or(() -> deletions.problem(active, change.cib(), change.forced))
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 
@@ -134,9 +137,9 @@ record DocumentBuilder(
   }
 
   private void writeConfiguration(ConfigurationChange change, CibVersion version) {
-    Element former = change.cib.child("configuration");
+    Element former = change.cib().child("configuration");
     former.detach();
-    Element configuration = change.cib.insert(0, change.configuration.copy());
+    Element configuration = change.cib().insert(0, requireNonNull(change.configuration).copy());
     ConfiguredPolicies.keep(former, configuration);
     change.warnings = IntegrationCredentials.discardRedirected(former, configuration);
     housekeeping.complete(configuration);
@@ -145,16 +148,16 @@ record DocumentBuilder(
             ? version.afterConfigurationChange(change.adminEpoch)
             : change.insteadOf.afterStatusChange();
     if (next.adminEpoch() != version.adminEpoch()) {
-      ConfigurationVersion.keepInitialAdminEpoch(change.cib);
+      ConfigurationVersion.keepInitialAdminEpoch(change.cib());
     }
-    next.writeTo(change.cib);
+    next.writeTo(change.cib());
     if (change.undoAfterMs > 0) {
       new UnconfirmedChange(
               version.configuration(), next.configuration(), self.wallMs() + change.undoAfterMs)
-          .writeTo(change.cib);
+          .writeTo(change.cib());
     }
     change
-        .cib
+        .cib()
         .set(CibVersion.WRITTEN, Instant.ofEpochMilli(self.wallMs()).toString())
         .set("update-client", change.origin)
         .set("update-reason", change.what);
@@ -171,10 +174,10 @@ record DocumentBuilder(
       members = change.members.apply(members);
     }
     if (change.members != null || Members.of(active).isPresent()) {
-      members.withVotersPromoted(voters).writeTo(change.cib);
-      voters.writeTo(change.cib);
+      members.withVotersPromoted(voters).writeTo(change.cib());
+      voters.writeTo(change.cib());
     } else if (change.voters != null) {
-      voters.writeTo(change.cib);
+      voters.writeTo(change.cib());
     }
   }
 }

@@ -85,7 +85,7 @@ public final class Housekeeping {
   private void addMembers(Element configuration, List<String> members) {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
-      Members.MemberEntry entry = quorum.membersOf(disk.latest().cib()).all().get(member);
+      Members.MemberEntry entry = quorum.membersOf(disk.latest().requireCib()).all().get(member);
       if (entry != null && !hasNode(nodes, member)) {
         int id = entry.number() + 1;
         while (nodes.child("node", "id", Integer.toString(id)) != null) {

@@ -16,6 +16,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
@@ -63,7 +64,7 @@ final class LeaderRecords {
    *
    * @param change the ticket change; null for none
    */
-  TicketRecord ticketsAfter(Event.TicketChanged change) {
+  TicketRecord ticketsAfter(Event.@Nullable TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
     return after.withHolders(term.followers().instances(), registry.nodesToRegister());
   }

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds and removes members while the cluster is running. A new member first becomes a follower and
@@ -111,7 +112,7 @@ public final class MemberChanges {
         client);
   }
 
-  private String removalProblem(String name) {
+  private @Nullable String removalProblem(String name) {
     Members members = quorum.members();
     if (!members.all().containsKey(name)) {
       return "'" + name + "' is not one of the members " + members.names();

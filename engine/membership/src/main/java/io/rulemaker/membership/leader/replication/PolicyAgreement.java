@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that all members can use new policies before they are committed. A member running a
@@ -34,7 +35,10 @@ public final class PolicyAgreement {
   private long lastNumber;
 
   private record PendingCheck(
-      CheckPolicies message, Set<String> awaited, long sinceMs, Consumer<String> callback) {}
+      CheckPolicies message,
+      Set<String> awaited,
+      long sinceMs,
+      Consumer<@Nullable String> callback) {}
 
   PolicyAgreement(LeaderContext leader) {
     this.self = leader.member().self();
@@ -45,7 +49,7 @@ public final class PolicyAgreement {
   }
 
   /** Checks policies on all members; the callback receives the first problem, or null. */
-  void check(Element policies, Consumer<String> callback) {
+  void check(Element policies, Consumer<@Nullable String> callback) {
     localPolicies.check(
         policies,
         problem -> {
@@ -57,7 +61,7 @@ public final class PolicyAgreement {
         });
   }
 
-  private void askFollowers(Element policies, Consumer<String> callback) {
+  private void askFollowers(Element policies, Consumer<@Nullable String> callback) {
     CheckPolicies message = new CheckPolicies(term, ++lastNumber, policies);
     Set<String> others = new TreeSet<>(followers.others());
     pending.put(message.number(), new PendingCheck(message, others, self.nowMs(), callback));
@@ -97,7 +101,7 @@ public final class PolicyAgreement {
     }
   }
 
-  private void complete(PendingCheck check, String problem) {
+  private void complete(PendingCheck check, @Nullable String problem) {
     pending.remove(check.message().number());
     check.callback().accept(problem);
   }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates the leader's configuration changes, one at a time. A change is committed, and its
@@ -53,7 +54,7 @@ public final class Replication {
   /** The changes waiting for members to confirm that they can use the new policies. */
   private final Set<ConfigurationChange> awaitingPolicyAgreement = new LinkedHashSet<>();
 
-  private ConfigurationChange inProgress;
+  private @Nullable ConfigurationChange inProgress;
 
   /** Whether {@link #requestHousekeeping} was called and has not been carried out yet. */
   private boolean housekeepingPending;
@@ -76,7 +77,6 @@ public final class Replication {
     this.invariants =
         new ReplicationInvariants(
             leader.member().self(), leader.member().disk(), quorum, term, committed);
-    use(committed.document());
   }
 
   private void use(MemberDocument document) {
@@ -114,7 +114,9 @@ public final class Replication {
 
   /** Submits a client's change; the requester is null unless ACLs may apply. */
   public void request(
-      Command.ChangeConfiguration command, Command.OnBehalfOf requester, Consumer<Reply> client) {
+      Command.ChangeConfiguration command,
+      Command.@Nullable OnBehalfOf requester,
+      Consumer<Reply> client) {
     request(new ConfigurationChange(command, requester, client));
   }
 
@@ -206,7 +208,8 @@ public final class Replication {
 
   private boolean isValid(UnaryOperator<Members> how) {
     try {
-      return how.apply(quorum.members()) != null;
+      var unused = how.apply(quorum.members());
+      return true;
     } catch (Require.InvalidFieldException e) {
       return false; // The client receives the reason when the change is processed.
     }
@@ -238,7 +241,7 @@ public final class Replication {
         && records.keepsStoredPromise(node)
         && !stopped.awaitingCommit().contains(node)
         && committed.activeNodes().contains(node)
-        && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
+        && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib()).contains(node));
   }
 
   /**
@@ -247,20 +250,20 @@ public final class Replication {
   public boolean isUnregistered(String node) {
     return committed.isWrittenIn(term)
         && !committed.activeNodes().contains(node)
-        && (inProgress == null || !PossiblyActiveNodes.of(inProgress.cib).contains(node))
+        && (inProgress == null || !PossiblyActiveNodes.of(inProgress.cib()).contains(node))
         && records.isLeaveCommitted(node);
   }
 
   /** Returns whether the committed CIB and any change in progress both list a holder. */
   public boolean isCommitted(Holder holder) {
     return Holder.read(committed.cib(), Holder.COMMITTED).contains(holder)
-        && (inProgress == null || Holder.read(inProgress.cib, Holder.COMMITTED).contains(holder));
+        && (inProgress == null || Holder.read(inProgress.cib(), Holder.COMMITTED).contains(holder));
   }
 
   /** Returns whether the committed CIB and any change in progress define a holder's resource. */
   public boolean staysConfigured(Holder holder) {
     return holder.isConfiguredIn(committed.cib())
-        && (inProgress == null || holder.isConfiguredIn(inProgress.cib));
+        && (inProgress == null || holder.isConfiguredIn(inProgress.cib()));
   }
 
   /** Returns whether no other leader can currently write. */
@@ -283,7 +286,7 @@ public final class Replication {
         if (refusal.isEmpty()) {
           Consumer<String> reject =
               reason -> withdraw(change, ConfigurationChange.rejection(Kind.NO_QUORUM, reason));
-          return Optional.of(new BlockedChange(change.cib, reject));
+          return Optional.of(new BlockedChange(change.cib(), reject));
         }
         withdraw(change, refusal.get());
       }
@@ -314,11 +317,11 @@ public final class Replication {
     if (inProgress != null
         && inProgress.voters != null
         && term.quorate()
-        && !writeQuorum.isPossible(inProgress.cib)) {
+        && !writeQuorum.isPossible(inProgress.cib())) {
       ConfigurationChange instead =
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();
-      instead.insteadOf = CibVersion.of(inProgress.cib);
+      instead.insteadOf = CibVersion.of(inProgress.cib());
       use(committed.document());
       waiting.addFirst(instead);
       next();
@@ -332,7 +335,7 @@ public final class Replication {
         invariants.checkWrite(change);
         inProgress = change;
         control.publish(isSettled()); // Tell the followers that a change is in progress.
-        progress.send(change.cib);
+        progress.send(change.cib());
       }
     }
   }
@@ -344,7 +347,7 @@ public final class Replication {
       change.reply(refusal.get());
       return false;
     }
-    records.ticketsAfter(change.ticket).writeTo(change.cib);
+    records.ticketsAfter(change.ticket).writeTo(change.cib());
     return change.client == null || change.configuration == null || isAgreed(change, requested);
   }
 
@@ -354,9 +357,9 @@ public final class Replication {
    *
    * @param requested the configuration as the client sent it, without the parts hidden by ACLs
    */
-  private boolean isAgreed(ConfigurationChange change, Element requested) {
+  private boolean isAgreed(ConfigurationChange change, @Nullable Element requested) {
     Element policies =
-        ConfiguredPolicies.toValidate(committed.cib(), change.cib.child("configuration"));
+        ConfiguredPolicies.toValidate(committed.cib(), change.cib().child("configuration"));
     if (policies == null || (change.agreed != null && policies.contentEquals(change.agreed))) {
       return true;
     }
@@ -384,18 +387,18 @@ public final class Replication {
    * @return the resulting work, or null if nothing was committed. After a commit, the caller must
    *     call {@link #startNext}.
    */
-  public List<LeaderWork> commitIfStored() {
+  public @Nullable List<LeaderWork> commitIfStored() {
     if (inProgress == null
         || !term.isActive()
         || !term.quorate()
         || (inProgress.members != null && !isSoleWriter())
-        || !writeQuorum.isStored(inProgress.cib, progress.storedBy())) {
+        || !writeQuorum.isStored(inProgress.cib(), progress.storedBy())) {
       return null;
     }
     ConfigurationChange change = inProgress;
     invariants.checkCommit(change, progress.storedBy());
     Set<String> storedBy = Set.copyOf(progress.storedBy());
-    use(new MemberDocument(0, term.number(), change.cib));
+    use(new MemberDocument(0, term.number(), change.cib()));
     quorum.adopt(committed.document());
     records.handleCommit(storedBy);
     List<Event> events = new ArrayList<>();
@@ -411,7 +414,7 @@ public final class Replication {
     events.forEach(event -> work.add(new LeaderWork.RunController(List.of(event))));
     if (change.client != null) {
       // Reply only after the controller has the change, so that the client can read it back.
-      String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
+      String text = "the configuration is version " + CibVersion.of(change.cib()).configuration();
       work.add(new LeaderWork.SendReply(new Reply.Done(text, change.warnings), change.client));
     }
     return work;

@@ -38,7 +38,7 @@ record ReplicationInvariants(
     Invariant.check(term.isActive(), "a leader does not write after its term", term.number());
     checkVersion(change);
     Voters current = quorum.votersOf(committed.cib());
-    Voters next = quorum.votersOf(change.cib);
+    Voters next = quorum.votersOf(change.cib());
     Invariant.check(
         change.voters != null || next.equals(current),
         "only a voter change alters the voters",
@@ -50,7 +50,7 @@ record ReplicationInvariants(
     checkVersion(change);
     Invariant.check(!storedBy.isEmpty(), "a committed change is on at least one disk");
     ConfigurationVersion version =
-        ConfigurationVersion.of(new MemberDocument(0, term.number(), change.cib));
+        ConfigurationVersion.of(new MemberDocument(0, term.number(), change.cib()));
     Invariant.check(
         !storedBy.contains(self.name()) || version.equals(disk.version()),
         "a leader counts its own copy only if the change is the version on its disk",
@@ -60,7 +60,7 @@ record ReplicationInvariants(
 
   private void checkVersion(ConfigurationChange change) {
     CibVersion current = CibVersion.of(committed.cib());
-    CibVersion next = CibVersion.of(change.cib);
+    CibVersion next = CibVersion.of(change.cib());
     // Compare differences, because a counter in a hand-edited CIB can overflow.
     long epochs = next.epoch() - current.epoch();
     long updates = next.numUpdates() - current.numUpdates();

@@ -14,6 +14,7 @@ import io.rulemaker.membership.lease.SnapshotSender;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates the leader's newest CIB to the disks of its followers and to its own. The CIB is
@@ -52,6 +53,7 @@ public final class ReplicationProgress {
     this.term = leader.term().number();
     this.followers = leader.term().followers();
     this.control = leader.control();
+    recordCommitted(leader.committed().document());
   }
 
   /** Persists a new CIB locally and sends it to all followers. */
@@ -67,7 +69,7 @@ public final class ReplicationProgress {
 
   /** Records that the newest CIB is committed, so that no replication is in progress. */
   void recordCommitted(MemberDocument document) {
-    newest = new Replicate(term, ++lastNumber, document.writtenIn(), document.cib());
+    newest = new Replicate(term, ++lastNumber, document.writtenIn(), document.requireCib());
     committed = true;
     storedBy.clear();
   }
@@ -98,7 +100,7 @@ public final class ReplicationProgress {
   }
 
   /** Records the result of a node's write. Returns true if it stored the uncommitted CIB. */
-  public boolean recordWrite(String node, long number, String problem) {
+  public boolean recordWrite(String node, long number, @Nullable String problem) {
     snapshots.recordCibReceived(node, number);
     if (problem != null && snapshots.isSendingCib(node)) {
       return false; // The result of that write will show whether the node still has a problem.

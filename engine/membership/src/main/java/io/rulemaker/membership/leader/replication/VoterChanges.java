@@ -12,6 +12,7 @@ import io.rulemaker.membership.lease.Term;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the voters when members join, leave or are removed (L-33). Each change is replicated in
@@ -79,7 +80,7 @@ public final class VoterChanges {
   }
 
   /** Returns the voters for the next step, or null if there is nothing to change. */
-  private Voters wanted() {
+  private @Nullable Voters wanted() {
     Voters voters = quorum.voters();
     if (voters.before() != null) {
       return voters.settled();
