@@ -212,6 +212,18 @@ class ArchitectureTest {
         .check(product);
   }
 
+  /** NullAway silently skips a package that is not marked. */
+  @Test
+  void controllerAndMembershipAreNullMarked() {
+    for (JavaClass one :
+        product.that(
+            resideInAnyPackage("io.rulemaker.controller..", "io.rulemaker.membership.."))) {
+      assertTrue(
+          one.getPackage().isAnnotatedWith("org.jspecify.annotations.NullMarked"),
+          one.getPackageName());
+    }
+  }
+
   @Test
   void packagesAreFreeOfCycles() {
     slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);

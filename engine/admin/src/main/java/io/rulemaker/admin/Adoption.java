@@ -7,12 +7,12 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -173,7 +173,7 @@ public final class Adoption {
     Map<String, Map<String, String>> all = new LinkedHashMap<>();
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       String node = state.get("uname", state.id());
-      Map<String, String> own = new LinkedHashMap<>(TransientAttributes.of(cib, node));
+      Map<String, String> own = new LinkedHashMap<>(NodeState.of(cib, node).attributes());
       own.keySet().removeIf(name -> name.matches("shutdown|terminate|probe_complete|#.*"));
       all.put(node, own);
     }
@@ -204,7 +204,7 @@ public final class Adoption {
   private static void restoreAttributes(
       ChangeContext context, String node, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
-    missing.entrySet().removeAll(TransientAttributes.of(context.state().cib(), node).entrySet());
+    missing.entrySet().removeAll(NodeState.of(context.state().cib(), node).attributes().entrySet());
     missing.forEach(
         (name, value) ->
             NodeChanges.setTransient(

@@ -4,13 +4,13 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.status.NodeState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +63,8 @@ public final class ConfigurationQueries {
   public Map<String, String> transientAttributes(String node, List<String> names) {
     Element cib = cib();
     Cibs.requireNode(cib, node);
-    return pick(TransientAttributes.of(cib, node), names, "transient attributes of '" + node + "'");
+    return pick(
+        NodeState.of(cib, node).attributes(), names, "transient attributes of '" + node + "'");
   }
 
   /** Returns the named cluster properties, or all of them if the list is empty. */

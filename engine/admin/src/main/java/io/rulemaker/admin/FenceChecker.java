@@ -8,8 +8,8 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.controller.PrivateAttributes;
 import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fencing.DeviceActions;
 import io.rulemaker.fencing.DeviceCheck;
 import io.rulemaker.fencing.FenceAgents;
@@ -89,7 +89,7 @@ final class FenceChecker {
   /** Checks a node of a cluster that has no devices and relies on watchdogs alone. */
   private static FenceCheck.NodeResult watchdogResult(String node, Reply.State state) {
     boolean armed =
-        PrivateAttributes.byNode(state.cib(), WatchdogPromise.ATTRIBUTE).containsKey(node);
+        NodeState.privateValues(state.cib(), WatchdogPromise.ATTRIBUTE).containsKey(node);
     String finding =
         armed
             ? "its watchdog is armed; test it with 'rulemaker fence node " + node + "'"

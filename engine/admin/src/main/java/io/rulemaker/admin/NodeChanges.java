@@ -6,7 +6,6 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ExpectedState;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
@@ -51,7 +50,7 @@ public final class NodeChanges {
       Reply.State state = context.state();
       requireNodes(state, nodes);
       for (String node : nodes) {
-        if (TransientAttributes.of(state.cib(), node).containsKey(STANDBY)) {
+        if (NodeState.of(state.cib(), node).attributes().containsKey(STANDBY)) {
           setTransient(context, node, STANDBY, null, "Ended the temporary standby of " + node);
         }
       }

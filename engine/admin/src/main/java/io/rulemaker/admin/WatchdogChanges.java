@@ -16,9 +16,9 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PrivateAttributes;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.WatchdogStatus;
@@ -229,7 +229,7 @@ public final class WatchdogChanges {
 
   private static boolean isEffective(Reply.State state) {
     return properties(state).flag("have-watchdog", false)
-        && PrivateAttributes.byNode(state.cib(), WatchdogPromise.ATTRIBUTE)
+        && NodeState.privateValues(state.cib(), WatchdogPromise.ATTRIBUTE)
             .keySet()
             .containsAll(members(state));
   }

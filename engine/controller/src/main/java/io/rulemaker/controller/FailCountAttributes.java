@@ -13,7 +13,6 @@ import io.rulemaker.rules.control.FailureCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Manages fail counts, which are transient attributes of the affected node (L-15, L-27). */
 public final class FailCountAttributes {
@@ -63,8 +62,8 @@ public final class FailCountAttributes {
 
   /** Returns the resources that have a fail count on a node. */
   static List<String> resources(NodeState nodeState) {
-    return names(nodeState)
-        .filter(name -> name.startsWith(COUNT))
+    return nodeState
+        .attributeNames(COUNT)
         .map(name -> name.substring(COUNT.length()).replaceFirst("#.*", ""))
         .distinct()
         .toList();
@@ -101,12 +100,9 @@ public final class FailCountAttributes {
   }
 
   private static List<String> names(NodeState nodeState, String resource, String prefix) {
-    return names(nodeState)
+    return nodeState
+        .attributeNames(prefix)
         .filter(name -> name.startsWith(prefix + resource + "#") || name.equals(prefix + resource))
         .collect(Collectors.toCollection(ArrayList::new));
-  }
-
-  private static Stream<String> names(NodeState nodeState) {
-    return nodeState.attributes().map(NodeState.Attribute::name);
   }
 }

@@ -82,14 +82,12 @@ final class HistoryCleaner {
   /** Returns whether a resource is configured, is part of a bundle, or is a node's connection. */
   boolean isConfigured(String instance) {
     if (configured.isEmpty()) {
-      resources()
-          .walk(
-              each -> {
-                configured.add(each.id());
-                if (each.is("bundle")) {
-                  bundles.add(each.id() + "-");
-                }
-              });
+      for (Element each : resources().findAll(any -> true)) {
+        configured.add(each.id());
+        if (each.is("bundle")) {
+          bundles.add(each.id() + "-");
+        }
+      }
     }
     String id = stripInstanceNumber(instance);
     return configured.contains(id)
@@ -123,30 +121,16 @@ final class HistoryCleaner {
 
   /** Returns the IDs of the primitives that make up a configured resource. */
   private List<String> primitives(String resource) {
-    List<String> ids = new ArrayList<>();
-    resources()
-        .walk(
-            element -> {
-              if (element.is("primitive") && isSelfOrDescendant(element, resource)) {
-                ids.add(element.id());
-              }
-            });
-    if (ids.isEmpty()) {
-      ids.add(stripInstanceNumber(resource)); // The resource exists only in the history.
-    }
-    return ids;
+    List<String> ids =
+        resources().findAll(element -> resource.equals(element.id())).stream()
+            .flatMap(element -> element.descendants("primitive").stream())
+            .map(Element::id)
+            .toList();
+    // A resource without primitives exists only in the history.
+    return ids.isEmpty() ? List.of(stripInstanceNumber(resource)) : ids;
   }
 
   private Element resources() {
     return cib.getOrCreateChild("configuration").getOrCreateChild("resources");
-  }
-
-  private static boolean isSelfOrDescendant(Element element, String id) {
-    for (Element e = element; e != null; e = e.parent()) {
-      if (id.equals(e.id())) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -153,7 +153,7 @@ final class OperationHistoryWriter {
     TransitionKey key = event.key();
     OperationRequest request = event.request();
     NodeState state = cib.nodeState(request.node());
-    for (HistoryEntry entry : cib.status().operations(state, request.resource())) {
+    for (HistoryEntry entry : cib.operations(request)) {
       if (key.toString().equals(entry.keyText())) {
         OperationHistory before =
             event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
@@ -210,7 +210,7 @@ final class OperationHistoryWriter {
    */
   private static @Nullable TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
-    return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
+    return cib.operations(request).stream()
         .filter(entry -> entry.task() == Task.STOP && entry.isPending())
         .map(HistoryEntry::key)
         .filter(key -> key != null && !key.equals(event.key()))
@@ -225,7 +225,7 @@ final class OperationHistoryWriter {
     AgentId agent = request.agent();
     long atSeconds = MigrationOrder.timeOf(cib.status(), request, nowSeconds);
     if (request.probes()) {
-      removeEndedMonitors(cib.status().operations(state, request.resource()), request.resource());
+      removeEndedMonitors(cib.operations(request), request.resource());
     }
     if (request.probes() || request.startsInstance()) {
       recordAgent(cib, state, request);
@@ -238,7 +238,7 @@ final class OperationHistoryWriter {
             request.intervalMs(),
             expected,
             request.node(),
-            digest(cib, state, event),
+            digest(cib, event),
             null,
             null,
             request.meta().get("notify_type"),
@@ -283,10 +283,10 @@ final class OperationHistoryWriter {
    * was recorded when it began, because the request in the event may come from an earlier leader or
    * from a replayed recording.
    */
-  private static ParameterDigest digest(WorkingCib cib, NodeState state, OperationFinished event) {
+  private static ParameterDigest digest(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
     if (request.recurring()) {
-      for (HistoryEntry entry : cib.status().operations(state, request.resource())) {
+      for (HistoryEntry entry : cib.operations(request)) {
         if (request.key().equals(entry.id()) && entry.digest().isPresent()) {
           return entry.digest().get();
         }

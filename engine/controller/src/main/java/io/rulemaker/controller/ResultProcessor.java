@@ -89,8 +89,7 @@ final class ResultProcessor {
     }
     controller.records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
-    if (action.is(Task.CANCEL)
-        && cib.status().operations(cib.nodeState(request.node()), request.resource()).isEmpty()) {
+    if (action.is(Task.CANCEL) && cib.operations(request).isEmpty()) {
       // After a refresh, the monitor may have been the only evidence that the resource is active.
       controller.requestDecision(request.resource() + " has no history on " + request.node());
     }
@@ -131,7 +130,7 @@ final class ResultProcessor {
   }
 
   private boolean hasRecordedFailure(OperationRequest request) {
-    return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
+    return cib.operations(request).stream()
         .anyMatch(entry -> entry.isLastFailureOf(request.resource()));
   }
 

@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.NodeState.Phase;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,9 +101,7 @@ final class WorkingCib {
     syncNodeIds();
     cleaner.removeEmptyOrphans();
     for (String node : removed) {
-      boolean isDown =
-          status.nodeStates().stream().noneMatch(s -> node.equals(s.name()) && s.hasJoined());
-      if (isDown) {
+      if (status.nodeStates().stream().noneMatch(it -> node.equals(it.name()) && it.hasJoined())) {
         // Drop the removed node's state, or the node would stay in the status output and be fenced
         // repeatedly.
         status.drop(node);
@@ -293,6 +291,11 @@ final class WorkingCib {
     return status.nodeStates().stream().filter(state -> id.equals(state.id())).findFirst();
   }
 
+  /** Returns the recorded operations of the instance that a request is for. */
+  List<HistoryEntry> operations(OperationRequest request) {
+    return status.operations(nodeState(request.node()), request.resource());
+  }
+
   boolean expectedDown(String node) {
     NodeState state = status.find(node);
     return state != null && state.isExpectedDown();
@@ -320,10 +323,12 @@ final class WorkingCib {
    * each decision, because the options can change after an attribute was set.
    */
   void limitExecutorHealth(long nowSeconds) {
-    Predicate<NodeState.Attribute> isHealth = each -> each.name().startsWith("#health");
+
     List<NodeState> reported =
         NodeState.all(cib).stream()
-            .filter(state -> state.isExecutor() && state.attributes().anyMatch(isHealth))
+            .filter(
+                state ->
+                    state.isExecutor() && state.attributeNames("#health").findAny().isPresent())
             .toList();
     if (reported.isEmpty()) {
       return;
@@ -333,9 +338,9 @@ final class WorkingCib {
       return;
     }
     for (NodeState state : reported) {
-      for (NodeState.Attribute health : state.attributes().filter(isHealth).toList()) {
-        if (options.score(health.value()).orElse(0) > 0) {
-          state.setAttribute(health.name(), "0");
+      for (String name : state.attributeNames("#health").toList()) {
+        if (options.score(state.attribute(name)).orElse(0) > 0) {
+          state.setAttribute(name, "0");
           statusChanged();
         }
       }

@@ -12,36 +12,37 @@ import org.jspecify.annotations.Nullable;
 /** A client request to a member. The member forwards commands that only the leader can execute. */
 public sealed interface Command extends Message {
 
+  /** Returns this command without its {@link OnBehalfOf} wrapper, if it has one. */
+  default Command unwrapped() {
+    return this instanceof OnBehalfOf delegated ? delegated.command() : this;
+  }
+
+  /** Returns the event that this command submits, now or after a delay; null if it has none. */
+  default @Nullable Event event() {
+    return this instanceof Dampen request ? request.change() : null;
+  }
+
   /** Returns whether this command requests a graceful shutdown of the given node. */
   default boolean requestsShutdownOf(String node) {
-    return this instanceof SubmitEvent submitted
-        && submitted.event() instanceof Event.ShutdownRequested request
-        && request.node().equals(node);
+    return event() instanceof Event.ShutdownRequested request && request.node().equals(node);
   }
 
   /** Returns the node that this command changes, or null if it does not change a single node. */
   default @Nullable String targetNode() {
-    if (this instanceof Dampen request) {
-      return request.change().node();
-    } else if (this instanceof FenceNow request) {
+    if (this instanceof FenceNow request) {
       return request.node();
     } else if (this instanceof ConfirmDown confirmation) {
       return confirmation.node();
     } else if (this instanceof Leave leave) {
       return leave.node();
-    }
-    return this instanceof SubmitEvent submitted ? nodeOf(submitted.event()) : null;
-  }
-
-  private static @Nullable String nodeOf(Event event) {
-    if (event instanceof Event.AttributeChanged change) {
+    } else if (event() instanceof Event.AttributeChanged change) {
       return change.node();
-    } else if (event instanceof Event.HistoryCleared cleared) {
+    } else if (event() instanceof Event.HistoryCleared cleared) {
       return cleared.node();
-    } else if (event instanceof Event.FailureReported failure) {
+    } else if (event() instanceof Event.FailureReported failure) {
       return failure.node();
     }
-    return event instanceof Event.ShutdownRequested request ? request.node() : null;
+    return event() instanceof Event.ShutdownRequested request ? request.node() : null;
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.rulemaker.fencing.sbd;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.controller.status.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +16,7 @@ public sealed interface SbdReport {
 
   /** Returns a node's last report; empty if it has not reported since it joined. */
   static Optional<SbdReport> of(Element cib, String node) {
-    return Optional.ofNullable(PrivateAttributes.byNode(cib, ATTRIBUTE).get(node))
+    return Optional.ofNullable(NodeState.privateValues(cib, ATTRIBUTE).get(node))
         .map(SbdReport::decode);
   }
 

@@ -2,8 +2,8 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -117,16 +117,9 @@ final class View {
   /** Returns the total fail count of primitives on a node: a number or INFINITY. */
   String failCount(List<String> primitives, String nodeName) {
     int sum = 0;
-    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      if (!nodeName.equals(state.get("uname")) || state.child("transient_attributes") == null) {
-        continue;
-      }
-      Element attributes = state.child("transient_attributes");
-      for (var each : NameValueBlocks.all(attributes, "instance_attributes").entrySet()) {
-        if (primitives.stream()
-            .anyMatch(id -> each.getKey().startsWith("fail-count-" + id + "#"))) {
-          sum = Score.add(sum, Score.parse(each.getValue()).orElse(0));
-        }
+    for (var each : NodeState.of(cib, nodeName).attributes().entrySet()) {
+      if (primitives.stream().anyMatch(id -> each.getKey().startsWith("fail-count-" + id + "#"))) {
+        sum = Score.add(sum, Score.parse(each.getValue()).orElse(0));
       }
     }
     return Score.text(sum);

@@ -1,11 +1,11 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -91,7 +91,7 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
     List<Event> changes = new ArrayList<>();
     for (SimulatedMachine machine : cluster.all()) {
       NODE_RESTRICTIONS.stream()
-          .filter(TransientAttributes.of(cib, machine.name())::containsKey)
+          .filter(NodeState.of(cib, machine.name()).attributes()::containsKey)
           .forEach(name -> changes.add(new Event.AttributeChanged(machine.name(), name, null)));
     }
     return changes;

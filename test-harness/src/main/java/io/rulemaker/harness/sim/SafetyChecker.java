@@ -1,6 +1,5 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
@@ -11,6 +10,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -147,7 +147,7 @@ class SafetyChecker implements Watcher {
   }
 
   private void recordUnmanagedResources(Element cib, String node) {
-    if (node != null && TransientAttributes.of(cib, node).containsKey("shutdown")) {
+    if (node != null && NodeState.of(cib, node).attributes().containsKey("shutdown")) {
       actualState.servicesOn(node).stream()
           .filter(
               resource ->

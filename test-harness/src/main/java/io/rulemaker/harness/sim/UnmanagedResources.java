@@ -1,10 +1,10 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import java.util.Set;
 
@@ -41,7 +41,7 @@ final class UnmanagedResources {
   private static boolean isInMaintenance(Element cib, String node) {
     ConfigurationTree tree = new ConfigurationTree(cib.child("configuration"));
     Element entry = tree.findNode(node);
-    return "true".equals(TransientAttributes.of(cib, node).get("maintenance"))
+    return "true".equals(NodeState.of(cib, node).attributes().get("maintenance"))
         || (entry != null
             && "true".equals(NameValueBlocks.get(entry, "instance_attributes", "maintenance")))
         || inherits(tree.findResource(node), "maintenance", "true");

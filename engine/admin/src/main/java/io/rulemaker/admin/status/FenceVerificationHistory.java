@@ -1,7 +1,7 @@
 package io.rulemaker.admin.status;
 
-import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
@@ -64,7 +64,7 @@ public final class FenceVerificationHistory {
   }
 
   private static Evidence lastEvidence(Reply.State state, String node, String digest) {
-    String checked = TransientAttributes.of(state.cib(), node).get(ATTRIBUTE);
+    String checked = NodeState.of(state.cib(), node).attributes().get(ATTRIBUTE);
     Evidence last = new Evidence(0, false);
     if (checked != null && checked.matches("\\d{1,12}:.+")) {
       String[] parts = checked.split(":", 2);

@@ -1,7 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
@@ -63,7 +63,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
     if (!ClusterProperties.of(state.cib(), Cibs.nowSeconds()).fencingEnabled()) {
       warnings.add(FENCING_DISABLED);
     }
-    PrivateAttributes.byNode(state.cib(), STORAGE_ATTRIBUTE)
+    NodeState.privateValues(state.cib(), STORAGE_ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
     for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
       warnings.add(new SafetyWarning(Kind.POSSIBLE_HOLDER, holder.node(), holder.describe()));

@@ -140,11 +140,7 @@ public record Injections(
     if (set == null) {
       set = config.add(new Element("cluster_property_set").set("id", "cib-bootstrap-options"));
     }
-    set.add(
-        new Element("nvpair")
-            .set("id", set.id() + "-" + name)
-            .set("name", name)
-            .set("value", value));
+    set.addPair(set.id() + "-" + name, name, value);
   }
 
   private static void inject(

@@ -47,15 +47,17 @@ final class AclEscalationCheck {
 
   /** Returns the path of the first element that would escalate the user's privileges, or null. */
   @Nullable String findEscalation() {
-    if (!same(sections(before, "acls"), sections(after, "acls"))) {
+    if (!same(
+        before.childrenOf("configuration", "acls"), after.childrenOf("configuration", "acls"))) {
       return "/cib/configuration/acls";
     }
     // The cluster keeps its integrations if a configuration omits the section.
-    int count = sections(after, Integration.SECTION).size();
+    int count = after.childrenOf("configuration", Integration.SECTION).size();
     if ((count > 0 && !same(integrations(before), integrations(after)))
         || (count > 1
             && !same(
-                sections(before, Integration.SECTION), sections(after, Integration.SECTION)))) {
+                before.childrenOf("configuration", Integration.SECTION),
+                after.childrenOf("configuration", Integration.SECTION)))) {
       return "/cib/configuration/" + Integration.SECTION;
     }
     List<String> commands = commands(after);
@@ -68,22 +70,11 @@ final class AclEscalationCheck {
     if (ambiguous.isPresent()) {
       return AclChanges.path(ambiguous.get());
     }
-    String[] found = new String[1];
-    after.walk(
-        element -> {
-          if (found[0] == null
-              && hasReference(element)
-              && !existedUnchanged(element)
-              && !canReadReferences(element)) {
-            found[0] = AclChanges.path(element);
-          }
-        });
-    return found[0];
-  }
-
-  private static List<Element> sections(Element cib, String name) {
-    Element configuration = cib.child("configuration");
-    return configuration == null ? List.of() : configuration.children(name);
+    return after.findAll(AclEscalationCheck::hasReference).stream()
+        .filter(element -> !existedUnchanged(element) && !canReadReferences(element))
+        .findFirst()
+        .map(AclChanges::path)
+        .orElse(null);
   }
 
   private static List<Element> integrations(Element cib) {

@@ -11,11 +11,11 @@ import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the alerts of a configuration (L-36). */
@@ -50,8 +50,7 @@ public final class AlertReader {
 
   private static List<Element> elements(Element cib) {
     Element configuration = cib.child("configuration");
-    Element section = configuration == null ? null : configuration.child("alerts");
-    return section == null ? List.of() : section.children("alert");
+    return configuration == null ? List.of() : configuration.childrenOf("alerts", "alert");
   }
 
   private void alert(Element alert) {
@@ -103,11 +102,8 @@ public final class AlertReader {
   }
 
   private static Set<String> attributes(Element select) {
-    Set<String> names = new HashSet<>();
-    Element wanted = select.child("select_attributes");
-    if (wanted != null) {
-      wanted.children("attribute").forEach(attribute -> names.add(attribute.get("name", "")));
-    }
-    return names;
+    return select.childrenOf("select_attributes", "attribute").stream()
+        .map(attribute -> attribute.get("name", ""))
+        .collect(Collectors.toSet());
   }
 }

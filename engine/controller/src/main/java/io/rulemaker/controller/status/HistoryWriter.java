@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,24 +76,19 @@ public final class HistoryWriter {
 
   private static List<String> entryIds(OperationRecord operation) {
     String prefix = operation.agent().resource() + "_";
-    List<String> ids = new ArrayList<>(2);
+
     String task = operation.recordedTask();
     Task type = Task.of(task);
     if (type == Task.NOTIFY) {
-      ids.add(prefix + operation.notifyType() + "_notify_" + operation.notifyTask() + "_0");
+      return List.of(prefix + operation.notifyType() + "_notify_" + operation.notifyTask() + "_0");
     } else if (type == Task.MIGRATE_TO || type == Task.MIGRATE_FROM) {
-      ids.add(prefix + task + "_0");
+      return List.of(prefix + task + "_0");
     } else if (operation.failed()) {
-      ids.add(prefix + "last_failure_0");
-      if (operation.intervalMs() == 0) {
-        ids.add(prefix + "last_0");
-      }
-    } else if (operation.intervalMs() > 0) {
-      ids.add(prefix + task + "_" + operation.intervalMs());
-    } else {
-      ids.add(prefix + "last_0");
+      String failure = prefix + "last_failure_0";
+      return operation.intervalMs() == 0 ? List.of(failure, prefix + "last_0") : List.of(failure);
     }
-    return ids;
+    return List.of(
+        prefix + (operation.intervalMs() > 0 ? task + "_" + operation.intervalMs() : "last_0"));
   }
 
   private static void fill(Element entry, OperationRecord operation, long callId) {

@@ -1,9 +1,12 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +48,7 @@ public record NodeState(Element xml) {
   }
 
   /** A transient attribute. */
-  public record Attribute(String id, String name, String value) {
-    private static Attribute of(Element pair) {
-      return new Attribute(pair.get("id", ""), pair.get("name", ""), pair.get("value", ""));
-    }
-  }
+  public record Attribute(String id, String name, String value) {}
 
   /** Returns the node states of a CIB; none if it has no status section. */
   public static List<NodeState> all(Element cib) {
@@ -61,6 +60,18 @@ public record NodeState(Element xml) {
     Element status = cib.child("status");
     Element state = status == null ? null : status.child(TAG, "uname", node);
     return new NodeState(state == null ? new Element(TAG) : state);
+  }
+
+  /** Returns the values of a private attribute by node name; nodes without it are left out. */
+  public static Map<String, String> privateValues(Element cib, String name) {
+    Map<String, String> values = new TreeMap<>();
+    for (NodeState state : all(cib)) {
+      String value = state.attribute(name, /* forAgents= */ true);
+      if (value != null && !state.name().isEmpty()) {
+        values.put(state.name(), value);
+      }
+    }
+    return values;
   }
 
   /** Builds a state from copies of the parts in which it is replicated. */
@@ -200,23 +211,30 @@ public record NodeState(Element xml) {
     return xml.child(ATTRIBUTES);
   }
 
-  /** Returns the attributes that rules can read. */
-  public Stream<Attribute> attributes() {
+  /** Returns the attributes that rules can read, by name. */
+  public Map<String, String> attributes() {
     return attributesIn(attributesElement());
   }
 
   /** Like {@link #attributes}, for a replicated {@link #attributesElement}. */
-  public static Stream<Attribute> attributesIn(@Nullable Element attributes) {
-    return pairs(attributes == null ? List.of() : attributes.children(block(false)));
+  public static Map<String, String> attributesIn(@Nullable Element attributes) {
+    return attributes == null ? Map.of() : NameValueBlocks.all(attributes, block(false));
+  }
+
+  /** Returns the attributes that rules can read and whose names begin with a prefix. */
+  public Stream<String> attributeNames(String prefix) {
+    return xml.childrenOf(ATTRIBUTES, block(false)).stream()
+        .flatMap(set -> set.children("nvpair").stream())
+        .map(pair -> pair.get("name", ""))
+        .filter(name -> name.startsWith(prefix));
   }
 
   /** Returns all attributes, including those that are private to agents. */
   public List<Attribute> allAttributes() {
-    return pairs(xml.childrenOf(ATTRIBUTES)).toList();
-  }
-
-  private static Stream<Attribute> pairs(List<Element> sets) {
-    return sets.stream().flatMap(set -> set.children("nvpair").stream()).map(Attribute::of);
+    return xml.childrenOf(ATTRIBUTES).stream()
+        .flatMap(set -> set.children("nvpair").stream())
+        .map(pair -> new Attribute(pair.get("id", ""), pair.get("name", ""), pair.get("value", "")))
+        .toList();
   }
 
   public @Nullable String attribute(String name) {

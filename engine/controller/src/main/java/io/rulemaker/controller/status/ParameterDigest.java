@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,21 +62,15 @@ public record ParameterDigest(
     return new ParameterDigest(
         all,
         restarting == null ? null : list(restarting),
-        restarting == null ? null : DigestText.digest(only(parameters, restarting)),
+        restarting == null ? null : digest(parameters, restarting::contains),
         secret.isEmpty() ? null : list(secret),
-        secret.isEmpty() ? null : DigestText.digest(without(parameters, secret)));
+        secret.isEmpty() ? null : digest(parameters, name -> !secret.contains(name)));
   }
 
-  private static SortedMap<String, String> only(Map<String, String> all, List<String> names) {
+  private static String digest(Map<String, String> all, Predicate<String> included) {
     SortedMap<String, String> filtered = new TreeMap<>(all);
-    filtered.keySet().retainAll(names);
-    return filtered;
-  }
-
-  private static SortedMap<String, String> without(Map<String, String> all, List<String> names) {
-    SortedMap<String, String> filtered = new TreeMap<>(all);
-    filtered.keySet().removeAll(names);
-    return filtered;
+    filtered.keySet().removeIf(included.negate());
+    return DigestText.digest(filtered);
   }
 
   /** Joins the names with a space on both sides of each, so that readers can match whole names. */

@@ -97,10 +97,7 @@ public final class Access {
 
   /** Returns roughly how much a command can add to the status; 0 if it adds no attribute. */
   private static long addedChars(Command command) {
-    Event event =
-        command instanceof Command.Dampen dampen
-            ? dampen.change()
-            : command instanceof Command.SubmitEvent submitted ? submitted.event() : null;
+    Event event = command.event();
     if (event instanceof Event.AttributeChanged change && change.value() != null) {
       return (long) change.name().length() + change.value().length();
     }
@@ -137,31 +134,17 @@ public final class Access {
   /** Returns the part of the CIB that a command changes; empty if no ACL can permit the command. */
   private Optional<Element> targetOf(Command command) {
     Element status = cib.getOrCreateChild("status");
-    if (command instanceof Command.Dampen dampen) {
-      return targetOf(status, dampen.change());
-    }
-    if (command instanceof Command.SubmitEvent submitted) {
-      if (submitted.event() instanceof Event.AttributeChanged event) {
-        return targetOf(status, event);
-      }
-      if (submitted.event() instanceof Event.HistoryCleared event) {
-        return Optional.of(
-            event.node() == null ? status : StatusDocument.scopeOf(status, event.node()));
-      }
-      if (submitted.event() instanceof Event.TicketChanged) {
-        return Optional.of(status.child("tickets") == null ? status : status.child("tickets"));
-      }
+    if (command.event() instanceof Event.AttributeChanged event) {
+      // No ACL permits an attribute that shuts down or fences its node.
+      return AccessControl.isCommandAttribute(event.name())
+          ? Optional.empty()
+          : Optional.of(StatusDocument.scopeOf(status, event.node()));
+    } else if (command.event() instanceof Event.HistoryCleared event) {
+      return Optional.of(
+          event.node() == null ? status : StatusDocument.scopeOf(status, event.node()));
+    } else if (command.event() instanceof Event.TicketChanged) {
+      return Optional.of(status.child("tickets") == null ? status : status.child("tickets"));
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns the element that an attribute change modifies; empty if the attribute shuts down or
-   * fences its node.
-   */
-  private static Optional<Element> targetOf(Element status, Event.AttributeChanged event) {
-    return AccessControl.isCommandAttribute(event.name())
-        ? Optional.empty()
-        : Optional.of(StatusDocument.scopeOf(status, event.node()));
   }
 }

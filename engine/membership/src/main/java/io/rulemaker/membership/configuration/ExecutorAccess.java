@@ -8,7 +8,6 @@ import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Limits what an executor may change and read. The leader applies these limits, so they also hold
@@ -34,22 +33,13 @@ public final class ExecutorAccess {
 
   /** Returns the rejection of a command, unless the command affects only the executor itself. */
   public static Optional<Reply> denial(String executor, Command command) {
-    if (executor.equals(affectedNode(command))) {
+    if (command.unwrapped().event() != null && executor.equals(command.unwrapped().targetNode())) {
       return Optional.empty();
     }
     String reason =
         "executor '%s' may only set its own transient attributes, clean up its own resources and"
             + " leave; run the command on a member";
     return Optional.of(new Reply.Refused(Reply.Kind.DENIED, reason.formatted(executor)));
-  }
-
-  private static @Nullable String affectedNode(Command command) {
-    if (command instanceof Command.OnBehalfOf delegated) {
-      return affectedNode(delegated.command());
-    }
-    boolean changesStatus =
-        command instanceof Command.SubmitEvent || command instanceof Command.Dampen;
-    return changesStatus ? command.targetNode() : null;
   }
 
   /** Returns the cluster state without resource parameters and other possible secrets. */

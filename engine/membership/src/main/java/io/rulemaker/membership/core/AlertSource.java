@@ -15,12 +15,10 @@ import io.rulemaker.membership.status.StatusReplica;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the events that trigger alert agents (L-36). Each member reports node, fencing and
@@ -113,7 +111,7 @@ public final class AlertSource {
       Element now = requireNonNull(replica.node(node)).attributes();
       Element before = attributes.put(node, now);
       if (now != before && knowsStatus) {
-        attributes(node, values(before), values(now));
+        attributes(node, NodeState.attributesIn(before), NodeState.attributesIn(now));
       }
     }
   }
@@ -132,12 +130,6 @@ public final class AlertSource {
 
   private void attribute(String node, String name, String value) {
     emit(Kind.ATTRIBUTE, node, AlertEvents.attribute(name, value));
-  }
-
-  private static Map<String, String> values(@Nullable Element attributes) {
-    Map<String, String> values = new LinkedHashMap<>();
-    NodeState.attributesIn(attributes).forEach(each -> values.put(each.name(), each.value()));
-    return values;
   }
 
   private void emit(Kind kind, String node, Map<String, String> details) {

@@ -512,7 +512,7 @@ public final class ExecutorNode implements Participant {
     if (leader != null && registered) {
       // The leader would deny the same commands, but it does not even read one that has XML.
       ExecutorAccess.denial(settings.node(), command)
-          .filter(denial -> hasXml(command))
+          .filter(denial -> command.unwrapped() instanceof Command.ChangeConfiguration)
           .ifPresentOrElse(
               denial -> requests.reply(request, denial),
               () -> requests.forward(request, command, requireNonNull(leader)));
@@ -529,12 +529,6 @@ public final class ExecutorNode implements Participant {
       Reply.Kind kind = isolated ? Reply.Kind.ISOLATED : Reply.Kind.NO_LEADER;
       requests.reply(request, new Reply.Refused(kind, reason));
     }
-  }
-
-  private static boolean hasXml(Command command) {
-    return command instanceof Command.OnBehalfOf delegated
-        ? hasXml(delegated.command())
-        : command instanceof Command.ChangeConfiguration;
   }
 
   private void leaveAlone() {

@@ -72,11 +72,19 @@ public final class FencingCoordinator {
     } else {
       stopUnfencing(action.request().target());
     }
-    PendingFencing fencing =
-        new PendingFencing(self, disk.cib(), action, keyOf(action), origin, targetInstance, client);
+    dispatchToNext(add(action, origin, targetInstance, client), fencers);
+  }
+
+  private PendingFencing add(
+      FenceNode action,
+      String origin,
+      @Nullable String instance,
+      @Nullable Consumer<FencingResult> client) {
+    var fencing =
+        new PendingFencing(self, disk.cib(), action, keyOf(action), origin, instance, client);
     running.add(fencing);
     history.changed();
-    dispatchToNext(fencing, fencers);
+    return fencing;
   }
 
   /**
@@ -123,18 +131,8 @@ public final class FencingCoordinator {
       Element proposed,
       @Nullable String targetInstance,
       Consumer<FencingResult> client) {
-    PendingFencing fencing =
-        new PendingFencing(
-            self,
-            disk.cib(),
-            action,
-            keyOf(action),
-            "a configuration change",
-            targetInstance,
-            client);
+    PendingFencing fencing = add(action, "a configuration change", targetInstance, client);
     fencing.proposed = proposed;
-    running.add(fencing);
-    history.changed();
     dispatchToNext(fencing, List.of(self.name()));
     fencing.noRetry = true;
   }
@@ -387,11 +385,6 @@ public final class FencingCoordinator {
 
   /** Returns the recent and pending fencings, or null if none changed since the last call. */
   public @Nullable List<Fencing> drainChanges() {
-    if (!history.checkAndClearChanged()) {
-      return null;
-    }
-    List<Fencing> all = history.all();
-    running.forEach(fencing -> all.add(fencing.toEntry()));
-    return all;
+    return history.drainChanges(running);
   }
 }

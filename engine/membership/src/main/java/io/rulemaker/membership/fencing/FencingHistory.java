@@ -9,10 +9,10 @@ import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fencings completed under this leader and earlier ones, oldest first. */
@@ -47,20 +47,8 @@ public final class FencingHistory {
     before.stream().filter(fencing -> !fencing.outcome().equals("pending")).forEach(fencings::add);
   }
 
-  /** Returns a mutable copy of all fencings. */
-  List<Fencing> all() {
-    return new ArrayList<>(fencings);
-  }
-
   void changed() {
     changed = true;
-  }
-
-  /** Returns whether the history changed since the last call. */
-  boolean checkAndClearChanged() {
-    boolean was = changed;
-    changed = false;
-    return was;
   }
 
   /** Records the result of a fencing that this leader initiated. */
@@ -184,5 +172,16 @@ public final class FencingHistory {
     return before != null
         && !before.origin().equals(fencing.origin())
         && fencing.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
+  }
+
+  /**
+   * Returns the recent and the given pending fencings; null if none changed since the last call.
+   */
+  @Nullable List<Fencing> drainChanges(List<PendingFencing> running) {
+    boolean was = changed;
+    changed = false;
+    return was
+        ? Stream.concat(fencings.stream(), running.stream().map(PendingFencing::toEntry)).toList()
+        : null;
   }
 }

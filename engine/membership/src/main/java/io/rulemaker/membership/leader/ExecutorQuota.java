@@ -156,13 +156,7 @@ final class ExecutorQuota {
   }
 
   private static @Nullable AttributeChanged attributeChangeIn(Message request) {
-    if (request instanceof Command.OnBehalfOf delegated) {
-      return attributeChangeIn(delegated.command());
-    } else if (request instanceof Command.SubmitEvent submitted) {
-      return attributeChangeIn(submitted.event());
-    } else if (request instanceof Command.Dampen dampened) {
-      return dampened.change();
-    }
-    return request instanceof AttributeChanged change ? change : null;
+    Message event = request instanceof Command command ? command.unwrapped().event() : request;
+    return event instanceof AttributeChanged change ? change : null;
   }
 }

@@ -116,7 +116,8 @@ public final class Member implements Participant {
     return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib(), true);
   }
 
-  private static Element emptyCib() {
+  /** Returns the CIB of a cluster that has never been configured. */
+  public static Element emptyCib() {
     Element cib =
         new Element("cib")
             .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)

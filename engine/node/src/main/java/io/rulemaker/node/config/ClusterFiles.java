@@ -1,7 +1,6 @@
 package io.rulemaker.node.config;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.IoErrors;
@@ -10,6 +9,7 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.membership.voter.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,38 +99,27 @@ public final class ClusterFiles {
   /** Returns the initial configuration of a cluster, with its nodes and no resources. */
   public static MemberDocument initialDocument(
       String cluster, Iterable<String> members, Map<String, String> extraSettings) {
-    Element cib =
-        new Element("cib")
-            .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
-            .set("admin_epoch", "0")
-            .set("epoch", "1")
-            .set("num_updates", "0");
-    Element configuration = cib.add(new Element("configuration"));
+    Element cib = Member.emptyCib().set("epoch", "1");
+    Element configuration = cib.child("configuration");
     Element options =
-        configuration.add(new Element("crm_config")).add(new Element("cluster_property_set"));
-    options.set("id", "cib-bootstrap-options");
+        configuration.child("crm_config").add("cluster_property_set", "cib-bootstrap-options");
     Map<String, String> values = new LinkedHashMap<>(Map.of("cluster-name", cluster));
     values.putAll(extraSettings);
     values.forEach((name, value) -> addPair(options, name, value));
-    Element nodes = configuration.add(new Element("nodes"));
+    Element nodes = configuration.child("nodes");
     int id = 0;
     for (String member : members) {
       nodes.add(new Element("node").set("id", Integer.toString(++id)).set("uname", member));
     }
-    configuration.add(new Element("resources"));
-    configuration.add(new Element("constraints"));
+
     // By default, a running resource stays on its node until it has failed there three times.
-    Element defaults =
-        configuration.add(new Element("rsc_defaults")).add(new Element("meta_attributes"));
-    defaults.set("id", "rsc-options");
-    addPair(defaults, "resource-stickiness", "1");
+    Element defaults = configuration.child("rsc_defaults").child("meta_attributes");
     addPair(defaults, "migration-threshold", "3");
     return new MemberDocument(0, 0, cib);
   }
 
   private static void addPair(Element block, String name, String value) {
-    Element pair = block.add(new Element("nvpair"));
-    pair.set("id", block.id() + "-" + name).set("name", name).set("value", value);
+    block.addPair(block.id() + "-" + name, name, value);
   }
 
   public static void storeInitialDocument(Path data, MemberDocument document)

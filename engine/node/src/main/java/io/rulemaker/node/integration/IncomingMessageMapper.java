@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.transport.WireFormat;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,8 +67,7 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
   }
 
   private static List<String> nodes(Element cib) {
-    List<Element> states = cib.childrenOf("status", "node_state");
-    return states.stream().map(state -> state.get("uname", "")).toList();
+    return NodeState.all(cib).stream().map(NodeState::name).toList();
   }
 
   private void requireWithinQuota(List<AttributeChanged> changes, Element cib) {
@@ -90,10 +90,8 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
 
   /** Returns the names of the attributes that this integration has set on a node. */
   private Set<String> attributeNames(Element cib, String node) {
-    Element state = cib.child("status").child("node_state", "uname", node);
-    return state.childrenOf("transient_attributes").stream()
-        .flatMap(block -> block.children("nvpair").stream())
-        .map(pair -> pair.get("name", ""))
+    return NodeState.of(cib, node).allAttributes().stream()
+        .map(NodeState.Attribute::name)
         .filter(name -> name.startsWith(integration.id() + "-"))
         .collect(Collectors.toCollection(HashSet::new));
   }

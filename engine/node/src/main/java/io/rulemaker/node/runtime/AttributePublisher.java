@@ -1,7 +1,7 @@
 package io.rulemaker.node.runtime;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.Reply;
@@ -58,7 +58,7 @@ public final class AttributePublisher {
 
   private synchronized void compare(Reply reply) {
     if (reply instanceof Reply.State state && state.leader() != null && state.cib() != null) {
-      if (Objects.equals(value, PrivateAttributes.byNode(state.cib(), name).get(node))) {
+      if (Objects.equals(value, NodeState.privateValues(state.cib(), name).get(node))) {
         knownAbsent = value == null && state.settled();
       } else {
         publish();

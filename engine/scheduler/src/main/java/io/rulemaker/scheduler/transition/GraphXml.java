@@ -146,7 +146,7 @@ public final class GraphXml {
     List<Synapse> synapses = new ArrayList<>();
     for (Element synapse : root.children("synapse")) {
       List<ActionHead> inputs = new ArrayList<>();
-      for (Element trigger : below(synapse, "inputs")) {
+      for (Element trigger : synapse.childrenOf("inputs")) {
         inputs.add(readHead(trigger.children().get(0)));
       }
       synapses.add(
@@ -204,7 +204,7 @@ public final class GraphXml {
     attributes.children().forEach(each -> parameters.put(each.get("name"), each.get("value")));
     Element primitive = element.child("primitive");
     Map<String, Boolean> maintenance = new LinkedHashMap<>();
-    for (Element node : below(element, "maintenance")) {
+    for (Element node : element.childrenOf("maintenance")) {
       maintenance.put(node.id(), "1".equals(node.get("node_in_maintenance")));
     }
     return new GraphAction(
@@ -220,12 +220,7 @@ public final class GraphXml {
         parameters,
         meta,
         Long.parseLong(element.get("shutdown-lock", "0")),
-        below(element, "downed").stream().map(Element::id).toList(),
+        element.childrenOf("downed").stream().map(Element::id).toList(),
         maintenance);
-  }
-
-  private static List<Element> below(Element element, String tag) {
-    Element list = element.child(tag);
-    return list == null ? List.of() : list.children();
   }
 }

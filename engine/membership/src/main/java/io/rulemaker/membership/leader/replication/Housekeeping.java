@@ -86,7 +86,7 @@ public final class Housekeeping {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
       Members.MemberEntry entry = quorum.membersOf(disk.latest().requireCib()).all().get(member);
-      if (entry != null && !hasNode(nodes, member)) {
+      if (entry != null && nodes.child("node", "uname", member) == null) {
         int id = entry.number() + 1;
         while (nodes.child("node", "id", Integer.toString(id)) != null) {
           id++;
@@ -105,7 +105,7 @@ public final class Housekeeping {
       ZoneId zone) {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
-      if (!hasNode(nodes, member)) {
+      if (nodes.child("node", "uname", member) == null) {
         nodes.add(new Element("node").set("id", member).set("uname", member));
       }
     }
@@ -173,27 +173,13 @@ public final class Housekeeping {
     }
   }
 
-  private static boolean hasNode(Element nodes, String name) {
-    return nodes.children("node").stream().anyMatch(node -> name.equals(node.get("uname")));
-  }
-
   private static void property(Element configuration, String name, String value, boolean replace) {
     Element options = configuration.getOrCreateChild("crm_config");
     Element existing = options.pair("cluster_property_set", name);
-    if (existing != null) {
-      if (replace) {
-        existing.set("value", value);
-      }
-      return;
+    if (existing == null) {
+      options.getOrCreateChild("cluster_property_set", SET).addPair(SET + "-" + name, name, value);
+    } else if (replace) {
+      existing.set("value", value);
     }
-    Element own = null;
-    for (Element set : options.children("cluster_property_set")) {
-      own = SET.equals(set.id()) ? set : own;
-    }
-    if (own == null) {
-      own = options.add(new Element("cluster_property_set").set("id", SET));
-    }
-    own.add(
-        new Element("nvpair").set("id", SET + "-" + name).set("name", name).set("value", value));
   }
 }
