@@ -23,18 +23,26 @@ public record AgentSettings(
     Map<String, String> environment,
     String featureSet) {
 
+  /** The directory of this machine's fence agents. */
+  public static final Path FENCE_AGENTS = directory("RULEMAKER_FENCE_AGENTS", "/usr/sbin");
+
   public AgentSettings {
     environment = Map.copyOf(environment);
   }
 
-  /** Returns the default settings, which use the standard Linux agent directories. */
+  /** Returns the settings of this machine. */
   public static AgentSettings standard() {
     return new AgentSettings(
-        Path.of("/usr/lib/ocf"),
+        directory("RULEMAKER_OCF_ROOT", "/usr/lib/ocf"),
         Path.of("/etc/init.d"),
         SystemdSettings.standard(),
         Map.of(),
         "3.19.0");
+  }
+
+  private static Path directory(String variable, String standard) {
+    String value = System.getenv().getOrDefault(variable, "");
+    return Path.of(value.isEmpty() ? standard : value).toAbsolutePath();
   }
 
   /**

@@ -7,6 +7,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.controller.status.NodeState;
@@ -19,7 +20,6 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +54,7 @@ final class FenceChecker {
           new SbdPrecondition.ClusterState(state.cib(), cluster, Set.of());
       DeviceCheck check =
           new DeviceCheck(
-              new FenceAgents(Path.of("/usr/sbin"), processes),
+              new FenceAgents(AgentSettings.FENCE_AGENTS, processes),
               () -> System.nanoTime() / 1_000_000,
               new SbdPrecondition(processes, () -> CompletableFuture.completedFuture(known)));
       for (Node node : nodes) {

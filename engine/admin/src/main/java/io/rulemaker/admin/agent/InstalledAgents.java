@@ -48,7 +48,7 @@ public final class InstalledAgents implements AutoCloseable {
 
   /** Creates an instance that searches the default agent directories. */
   public static InstalledAgents standard() {
-    return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
+    return new InstalledAgents(AgentSettings.standard(), AgentSettings.FENCE_AGENTS);
   }
 
   /** Returns the providers of OCF agents on this machine. */

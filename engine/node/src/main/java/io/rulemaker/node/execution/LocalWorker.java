@@ -90,7 +90,7 @@ public final class LocalWorker implements AutoCloseable {
     RunningAgents running = new RunningAgents(config.runtimePath("agents"));
     this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
-    FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes, toolVariables);
+    FenceAgents fenceAgents = new FenceAgents(AgentSettings.FENCE_AGENTS, processes, toolVariables);
     DeviceActions actions =
         new DeviceActions(
             fenceAgents, clock, new SbdPrecondition(processes, () -> clusterState(current)));

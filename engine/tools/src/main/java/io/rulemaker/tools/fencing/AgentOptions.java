@@ -1,6 +1,7 @@
 package io.rulemaker.tools.fencing;
 
 import io.rulemaker.agents.AgentEnvironment;
+import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.XmlNode;
@@ -91,7 +92,7 @@ final class AgentOptions {
       throw ExitStatus.USAGE.exception("Specify a fence_* agent with --agent");
     }
     caller.requireOwnProcess();
-    return Path.of("/usr/sbin", agent);
+    return Path.of(AgentSettings.FENCE_AGENTS.toString(), agent);
   }
 
   private ProcessOutcome run(

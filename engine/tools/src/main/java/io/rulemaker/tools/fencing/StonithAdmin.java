@@ -5,6 +5,7 @@ import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
@@ -18,7 +19,6 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -204,7 +204,7 @@ public final class StonithAdmin extends Tool {
 
   private String query(String device, String action) {
     call.process().requireOwnProcess();
-    return new DeviceQuery(state(), Path.of("/usr/sbin")).run(device, action, timeoutSeconds);
+    return new DeviceQuery(state(), AgentSettings.FENCE_AGENTS).run(device, action, timeoutSeconds);
   }
 
   private void history(String node) {

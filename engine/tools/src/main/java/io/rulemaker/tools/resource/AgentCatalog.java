@@ -139,7 +139,9 @@ final class AgentCatalog {
                       "meta-data"));
           case "stonith" ->
               Agents.withLifecycleActions(
-                  ask(specification, List.of("/usr/sbin/" + type, "-o", "metadata")));
+                  ask(
+                      specification,
+                      List.of(AgentSettings.FENCE_AGENTS + "/" + type, "-o", "metadata")));
           default -> serviceMetadata(type);
         };
     output.print(text.endsWith("\n") ? text : text + "\n");
