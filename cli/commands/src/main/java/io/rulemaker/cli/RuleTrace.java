@@ -1,6 +1,7 @@
 package io.rulemaker.cli;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
@@ -8,7 +9,6 @@ import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
-import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A trace of the conclusions that each rule derived in one decision. */
@@ -36,10 +35,6 @@ final class RuleTrace {
 
   private static final int MAX_WARM_UPS = 200;
   private static final long WARM_UP_NANOS = 2_000_000_000L;
-
-  /** Matches a field of a conclusion that is not set, such as the position of a policy's score. */
-  private static final Pattern UNSET_FIELD =
-      Pattern.compile(", \\w+=(null|" + LocationScore.NO_POSITION + ")(?=[,\\]])");
 
   private final Map<String, String> files = new HashMap<>();
   private final Set<String> customFiles = new HashSet<>();
@@ -156,7 +151,7 @@ final class RuleTrace {
   }
 
   private void add(Object fact, Derivation rule, String word) {
-    String text = UNSET_FIELD.matcher(fact.toString()).replaceAll("");
+    String text = SchedulerQueries.describe(fact);
     if (word == null || text.contains(word)) {
       String file = rule.policy().endsWith(".drl") ? rule.policy() : files.get(rule.rule());
       conclusions

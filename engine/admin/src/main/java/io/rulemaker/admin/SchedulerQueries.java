@@ -25,6 +25,7 @@ import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
@@ -36,9 +37,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Queries that run the scheduler on the current cluster state. Available to viewers. */
 public final class SchedulerQueries {
+  /** Matches a field of a conclusion that is not set, such as the position of a policy's score. */
+  private static final Pattern UNSET_FIELD =
+      Pattern.compile(", \\w+=(null|" + LocationScore.NO_POSITION + ")(?=[,\\]])");
+
   private final LiveConnection connection;
   private final Caller caller;
   private final Analyzer analyzer;
@@ -59,7 +65,8 @@ public final class SchedulerQueries {
       @JsonUnwrapped ResourceExplanation placement,
       Map<String, List<String>> obstacles,
       List<Relation> relations,
-      List<String> suggestion) {}
+      List<String> suggestion,
+      PlacementOptions options) {}
 
   /** A custom policy. Its text is null for viewers, because rules may contain parameter values. */
   public record Policy(String name, String text, List<Rule> rules) {}
@@ -95,7 +102,8 @@ public final class SchedulerQueries {
         placement,
         obstacles,
         Relation.of(cluster, resource),
-        Suggestion.find(cluster, resource, null));
+        Suggestion.find(cluster, resource, null),
+        PlacementOptions.of(cib, explainer, resource));
   }
 
   /** Returns the latest analysis of which failures the cluster would survive. */
@@ -136,8 +144,13 @@ public final class SchedulerQueries {
     Cluster cluster =
         new Scheduler(policies).schedule(new ClusterSnapshot(cib, Cibs.nowSeconds())).cluster();
     cluster.userConclusions.each(
-        (fact, rule) -> facts.computeIfAbsent(rule, any -> new TreeSet<>()).add(fact.toString()));
+        (fact, rule) -> facts.computeIfAbsent(rule, any -> new TreeSet<>()).add(describe(fact)));
     return user.sources().stream().map(source -> policy(source, facts, withText)).toList();
+  }
+
+  /** Formats a conclusion without the fields that are not set. */
+  public static String describe(Object fact) {
+    return UNSET_FIELD.matcher(fact.toString()).replaceAll("");
   }
 
   private static Policy policy(

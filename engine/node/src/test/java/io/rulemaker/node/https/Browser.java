@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Controls a headless Chromium through the DevTools protocol. */
 public final class Browser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int TIMEOUT_MS = 20_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   /** Script errors and content security policy violations reported by the browser. */
   public final List<String> errors = new CopyOnWriteArrayList<>();

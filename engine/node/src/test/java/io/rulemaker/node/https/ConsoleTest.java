@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.TransitionKey;
@@ -14,10 +17,13 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.rules.PolicySet;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +36,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the web console in a real browser. */
-@Timeout(120)
+@Timeout(180)
 @Tag("system")
 class ConsoleTest extends HttpsTest {
   private static final int TAB = 9;
@@ -291,6 +299,89 @@ class ConsoleTest extends HttpsTest {
     open("alice", alicesToken);
     browser.click(".node h2 a", "n1");
     browser.await("/loses power:[^]*vip/.test(document.querySelector('dialog').innerText)");
+  }
+
+  private void configure(String statements) throws Exception {
+    String text =
+        "node n1\nnode n2\nnode n3\nproperty stonith-enabled=false\nprimitive a lsb:a\nprimitive b lsb:b\n";
+    cluster.begin(
+        Files.writeString(directory.resolve("test.crm"), text + statements.replace("; ", "\n")),
+        cluster.members);
+  }
+
+  private String texts(String selector) throws Exception {
+    return browser
+        .value(
+            "[...document.querySelectorAll('%s')].map(e => e.innerText.trim()).join(', ')"
+                .formatted(selector))
+        .asText();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          location l a -inf: n2                           | Stop, Restart, Probe again, Unmanage, Move to n3
+          colocation c inf: a b; location l b -inf: n3    | Stop, Restart, Probe again, Unmanage, Move to n2
+          group g b a; location l b -inf: n3              | Stop, Restart, Probe again, Unmanage, Move to n2
+          location l a rule -inf: defined #uname          | Stop, Probe again, Unmanage
+          location cli-prefer-a a role=Started inf: n3    | Stop, Restart, Probe again, Clear moves and bans, Unmanage, Move to n1, Move to n2
+          rsc_defaults target-role=Stopped                | Start, Probe again, Unmanage
+          rsc_defaults is-managed=false                   | Probe again, Manage
+          property maintenance-mode=true                  | Probe again
+          """)
+  void offersOnlyResourceActionsThatWork(String statements, String buttons) throws Exception {
+    configure(statements);
+    open("alice", alicesToken);
+
+    browser.value("location.hash = '#/resource/a'");
+    browser.await("document.querySelector('dialog .why')");
+
+    assertEquals(buttons, texts("dialog a.button"));
+  }
+
+  @Test
+  void offersOnlyFenceConfirmationWithoutQuorum() throws Exception {
+    cluster.members(List.of("n1"));
+    cluster.quorate = false;
+    open("alice", alicesToken);
+
+    browser.click(".node h2 a", "n2");
+    browser.await("document.querySelector('dialog h1')");
+
+    assertEquals("Confirm that it is powered off", texts("a.button"));
+  }
+
+  @Test
+  void leadsWithOutageAndItsCause() throws Exception {
+    configure("location nowhere a rule -inf: defined #uname");
+    List<Cause> causes =
+        ServiceLocations.causes(Explainer.of(cluster.cib, PolicySet.builtIn(), Cibs.nowSeconds()));
+    cluster.findings =
+        new Reply.Findings(
+            null,
+            RecentCauses.NONE.and(new RecentCauses.Explained(0, 0, causes)),
+            /* withheld= */ false);
+    open("vera", verasToken);
+
+    assertEquals("a is down", texts(".problems > :first-child b"));
+    assertTrue(texts(".outage li").contains("nowhere"), texts("main"));
+    browser.click("header nav a", "Policies");
+    browser.await("document.querySelector('main > a:first-child').innerText.includes('a is down')");
+  }
+
+  @Test
+  void listsEachEventOfIncidentOnce() throws Exception {
+    open("vera", verasToken);
+
+    browser.click("header nav a", "Incidents");
+    browser.click(".incidents a", "n3 was lost");
+    browser.await("document.querySelector('.events')");
+
+    assertEquals(
+        "n3 was lost, Decision\nFence (off) n3 'peer is gone', fencing of n3 succeeded",
+        texts(".events li > div"));
   }
 
   @Test

@@ -1,9 +1,13 @@
 // The cluster overview: problems first, then the nodes and their resources.
 import {h} from './preact.module.js';
+import {commandButton} from './commands.js';
 import {resilienceText} from './failures.js';
 import {agentOutput} from './incidents.js';
 import {path} from './links.js';
 import {has, t} from './messages.js';
+
+/** A cause with more factors is shown as one abridged sentence. */
+const MAX_FACTORS = 6;
 
 export function cluster({state}) {
   const {status, user, connected} = state;
@@ -11,11 +15,11 @@ export function cluster({state}) {
   const inactive = status.resources.map(resource => filterResource(resource, isInactive)).filter(Boolean);
   return [
     connected && h('section', {'aria-label': t('problems'), class: 'problems'},
-      status.problems.map(each => [
-        problem(each, user),
+      status.problems.filter(each => !isImplied(each, status)).map(each => [
+        each.kind === 'outage' ? outage(each) : problem(each, state),
         each.kind === 'failed' && user.role === 'operator' && agentOutput(status.failures),
       ]),
-      status.survival?.verdict.answer === 'no' && h('a', {class: 'problem next', href: '#/failures'},
+      status.survival?.verdict.answer === 'no' && status.problems[0].kind !== 'outage' && h('a', {class: 'problem next', href: '#/failures'},
         h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
       status.nodes.map(node => nodeCard(status, node, matches, connected)),
@@ -37,18 +41,39 @@ export function cluster({state}) {
   ];
 }
 
-const severityClasses = {ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'ok'};
+const severityClasses = {ERROR: 'bad', WARNING: 'warn', INFO: 'info', OK: 'ok'};
 
-function problem({severity, kind, message, subjects, remedy}, user) {
+/** A node that is reported as offline or unclean need not also be reported as not connected. */
+const isImplied = ({kind, subjects}, {problems}) => kind === 'unconnected' && subjects.every(node =>
+  problems.some(other => ['offline', 'unclean', 'unknown'].includes(other.kind) && other.subjects.includes(node)));
+
+/** Shows a service that is down, and each factor of the cause. The message is "HEADLINE: REASON". */
+function outage({message, subjects: [service], cause}) {
+  const [headline, reason] = message.split(/: (.*)/s);
+  const factors = [...new Set((cause?.origin ?? []).map(factor => factor.text))];
+  return h('div', {class: 'problem bad outage', key: service},
+    h('div', {}, h('b', {}, headline), factors.length > 0 && factors.length <= MAX_FACTORS
+      ? h('ul', {}, factors.map(text => h('li', {}, text))) : h('p', {}, reason)),
+    h('a', {class: 'more', href: path('resource', service.split(' ')[0])}, t('details'), ' →'));
+}
+
+/** Names the services that are down, on the other pages. */
+export function outageNotice({problems}) {
+  const headlines = problems.filter(each => each.kind === 'outage').map(each => each.message.split(': ')[0]);
+  return headlines.length > 0 && h('a', {class: 'problem bad notice', href: '#/'},
+    h('p', {}, h('b', {}, abridged(headlines))), t('details'), ' →');
+}
+
+const abridged = names => names.slice(0, 10).join(', ') + (names.length > 10 ? ' …' : '');
+
+function problem({severity, kind, message, subjects, remedy}, state) {
   const command = remedy.slice(0, 2).join(' ');
   return h('div', {class: `problem ${severityClasses[severity]}`, key: kind + message + subjects[0]},
     h('p', {},
       h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : message),
       subjects.length > 0 && !(subjects.length === 1 && message.includes(subjects[0]) && !has(`is ${kind}`)) &&
-        ' ' + subjects.slice(0, 10).join(', ') + (subjects.length > 10 ? ' …' : '')),
-    remedy.length > 0 && user.role === 'operator' &&
-      h('a', {class: 'button', href: path('do', ...remedy), title: `rulemaker ${remedy.join(' ')}`},
-        t(has(command) ? command : remedy[1])));
+        ' ' + abridged(subjects)),
+    commandButton(state, t(has(command) ? command : remedy[1] ?? ''), ...remedy));
 }
 
 /** Returns a resource with only the matching primitives, or null if none match. */

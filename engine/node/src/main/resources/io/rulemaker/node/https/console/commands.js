@@ -1,5 +1,7 @@
 // Translates CLI commands to API requests. Buttons, suggested remedies and typed commands all use
 // the CLI syntax, so that operators see the command that they could also run in a shell.
+import {h} from './preact.module.js';
+import {path} from './links.js';
 import {post} from './server.js';
 import {t} from './messages.js';
 
@@ -60,16 +62,37 @@ function fail(message, argument) {
  * @param policies the files for `policy load`, as [{name, text}]
  */
 export async function execute(words, dryRun, policies) {
+  const {endpoint, force, body} = translate(words, policies);
+  return post(`${endpoint}?dryRun=${dryRun}&force=${force}`, body);
+}
+
+function translate(words, policies) {
   const args = words.filter(word => word !== '--force');
   const force = args.length < words.length;
   const name = args.splice(0, args.slice(0, 3).join(' ') in commands ? 3 : 2).join(' ');
-  const [path, ...parsers] = Object.hasOwn(commands, name) ? commands[name] : fail('unsupported', name);
+  const [endpoint, ...parsers] = Object.hasOwn(commands, name) ? commands[name] : fail('unsupported', name);
   args.filter(arg => arg.startsWith('--')).forEach(option => fail('unsupported', option));
   const body = Object.assign({}, ...parsers.map(parse => parse(args, policies)));
   if (args.length > 0) {
     fail('unsupported', args.join(' '));
   }
-  return post(`${path}?dryRun=${dryRun}&force=${force}`, body);
+  return {endpoint, force, body};
+}
+
+/** Whether the user may change the cluster, and the cluster can accept a change. */
+export const canChange = ({user, connected, status}) =>
+  user.role === 'operator' && connected && Boolean(status.leader) && status.quorate;
+
+/** Renders a button that previews a command, or nothing if the command cannot be run from here now. */
+export function commandButton(state, label, ...words) {
+  try {
+    translate(words);
+  } catch {
+    return null;
+  }
+  // Fencing and its confirmation are how a member can regain quorum.
+  const allowed = words[0] === 'fence' ? state.user.role === 'operator' && state.connected : canChange(state);
+  return allowed && h('a', {class: 'button', href: path('do', ...words), title: `rulemaker ${words.join(' ')}`}, label);
 }
 
 /** Returns the command that reverts a change, or null if there is none. */

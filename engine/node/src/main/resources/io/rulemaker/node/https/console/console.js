@@ -1,7 +1,8 @@
 // The console: holds the state and renders it after each change.
 import {h, render} from './preact.module.js';
 import {post, subscribe} from './server.js';
-import {cluster} from './cluster.js';
+import {cluster, outageNotice} from './cluster.js';
+import {commandButton} from './commands.js';
 import {Dialog} from './dialogs.js';
 import {Failures} from './failures.js';
 import {incidents, recentTimeline} from './incidents.js';
@@ -83,6 +84,7 @@ function frame() {
       h('button', {class: 'button', onClick: logOut}, t('logOut'))),
     (state.silent || state.error) && banner(state),
     h('main', {class: state.connected ? '' : 'stale'},
+      state.connected && page !== '' && outageNotice(status),
       status && pages[page]({state, update})),
     status && h(Dialog, {path: location.hash, state, update}),
     state.done && toast(state.done),
@@ -125,7 +127,7 @@ function command(text) {
 function toast({text, undo}) {
   return h('aside', {class: 'toast', role: 'status'},
     h('p', {}, text),
-    undo && h('a', {class: 'button', href: path('do', ...undo)}, t('undo')),
+    undo && commandButton(state, t('undo'), ...undo),
     h('button', {class: 'close', 'aria-label': t('close'), onClick: () => update({done: null})}, '×'));
 }
 

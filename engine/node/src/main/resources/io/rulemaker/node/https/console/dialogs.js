@@ -1,6 +1,6 @@
 // Dialogs for a resource, a node, a ticket, a simulated failure, and the preview of a command.
 import {Component, h} from './preact.module.js';
-import {execute, undoCommand} from './commands.js';
+import {canChange, commandButton, execute, undoCommand} from './commands.js';
 import {impact} from './failures.js';
 import {path} from './links.js';
 import {get} from './server.js';
@@ -83,34 +83,47 @@ export class Dialog extends Component {
   }
 }
 
-const action = (word, ...command) =>
-  h('a', {class: 'button', href: path('do', ...command), title: `rulemaker ${command.join(' ')}`}, t(word));
+/** Renders the actions that apply. Each is [condition, label, ...command]. */
+const actions = (state, ...all) => h('nav', {'aria-label': t('actions')},
+  all.map(([applies, label, ...command]) => applies && commandButton(state, t(label), ...command)));
 
-const actions = (user, ...buttons) =>
-  user.role === 'operator' && h('nav', {'aria-label': t('actions')}, buttons);
-
-function resourceDialog([id], {status, user}, data) {
-  const resource = find(status.resources, id);
-  const parent = status.resources.find(top => find([top], id));
-  const promotable = parent?.kind === 'promotable clone';
+function resourceDialog([id], state, data, {error}) {
+  // The explanation of a cloned primitive is that of its clone.
+  const lineage = find(state.status.resources, data?.resource ?? id);
   return [
-    h('h1', {}, id, h('small', {}, data?.agent || resource?.kind)),
-    data && h('p', {}, data.decision),
-    data?.relations.length > 0 && relations(data.relations),
-    data?.conditions.length > 0 && h('ul', {}, data.conditions.map(condition => h('li', {}, condition))),
-    resource && actions(user,
-      resource.disabled ? action('start', 'resource', 'start', id) : action('stop', 'resource', 'stop', id),
-      action('restart', 'resource', 'restart', id),
-      promotable && action('promote', 'resource', 'meta', parent.id, 'target-role=Promoted'),
-      promotable && action('demote', 'resource', 'meta', parent.id, 'target-role=Unpromoted'),
-      action('cleanup', 'resource', 'cleanup', id),
-      action('refresh', 'resource', 'refresh', id),
-      action('clear', 'resource', 'clear', id),
-      resource.managed === false
-        ? action('manage', 'resource', 'manage', id) : action('unmanage', 'resource', 'unmanage', id)),
-    data ? why(data, user) : h('p', {class: 'facts'}, t('simulating')),
-    resource && user.role === 'operator' && valueForm('resource', id, ['meta', 'param', 'param --utilization']),
+    h('h1', {}, id, h('small', {}, data?.agent || lineage?.at(-1).kind)),
+    !data && !error && h('p', {class: 'facts'}, t('simulating')),
+    data && [
+      h('p', {}, h('b', {}, data.now, ': '), data.decision),
+      data.relations.length > 0 && relations(data.relations),
+      h('ul', {}, data.conditions.filter(each => !data.decision.includes(each)).map(each => h('li', {}, each))),
+      lineage && resourceActions(id, lineage, data, state),
+      why(data, state),
+      lineage && canChange(state) && valueForm('resource', id, ['meta', 'param', 'param --utilization']),
+    ],
   ];
+}
+
+function resourceActions(id, lineage, {resource: placed, options}, state) {
+  const [top, resource] = [lineage[0], lineage.at(-1)];
+  const parts = primitives(resource);
+  // A setting of a group or clone must be reverted there.
+  const [disabled, unmanaged] = [lineage.find(each => each.disabled), lineage.find(each => !each.managed)];
+  const controlled = resource.managed && !resource.maintenance && !resource.removed;
+  const running = controlled && parts.some(part => part.nodes.length > 0);
+  const failed = parts.some(part => part.failed || part.blocked
+    || state.status.failures.some(failure => failure.op_key.replace(/:\d+/, '').startsWith(`${baseId(part)}_`)));
+  return actions(state,
+    [controlled && disabled, 'start', 'resource', 'start', disabled?.id],
+    [controlled && !disabled, 'stop', 'resource', 'stop', id],
+    [running && !disabled, 'restart', 'resource', 'restart', id],
+    [running && options.demoted, 'promote', 'resource', 'meta', top.id, 'target-role=Promoted'],
+    [running && parts.some(part => part.role === 'Promoted'), 'demote', 'resource', 'meta', top.id, 'target-role=Unpromoted'],
+    [failed, 'cleanup', 'resource', 'cleanup', id],
+    [true, 'refresh', 'resource', 'refresh', id],
+    [options.clearable, 'clear', 'resource', 'clear', placed],
+    [controlled, 'unmanage', 'resource', 'unmanage', id],
+    [!resource.managed && !resource.maintenance && !resource.blocked, 'manage', 'resource', 'manage', unmanaged?.id]);
 }
 
 /** Lists the colocation and ordering constraints of a resource. */
@@ -122,29 +135,37 @@ function relations(all) {
   ]));
 }
 
-function nodeDialog([name], {status, user}, report) {
+function nodeDialog([name], state, report) {
+  const {status} = state;
   const node = status.nodes.find(each => each.name === name);
   const forecast = report?.forecasts.find(each => each.failure === `node ${name} loses power`);
   return [
     h('h1', {}, name, h('small', {}, node?.state.toLowerCase())),
-    node && actions(user,
-      node.standby ? action('online', 'node', 'online', name) : action('standby', 'node', 'standby', name),
-      node.maintenance ? action('ready', 'node', 'ready', name) : action('maintenance', 'node', 'maintenance', name),
-      action('fence', 'fence', 'node', name),
-      !node.online && action('confirm', 'fence', 'confirm', name, '--force'),
-      !node.online && action('delete', 'configure', 'delete', name)),
-    node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, user)],
-    node && user.role === 'operator' && valueForm('node', name, ['attribute', 'attribute --utilization']),
+    node && nodeActions(node, forecast, state),
+    node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, state)],
+    node && canChange(state) && valueForm('node', name, ['attribute', 'attribute --utilization']),
   ];
 }
 
-function ticketDialog([id], {status, user}) {
-  const ticket = status.tickets.find(each => each.id === id);
+function nodeActions({name, online, unclean, unknown, standby, maintenance}, forecast, state) {
+  const {status} = state;
+  const hasDevice = status.resources.flatMap(primitives).some(each => each.class === 'stonith');
+  const fenceable = status.leader && (status.fencingEnabled || hasDevice) && !forecast?.unfenceable.includes(name);
+  const inDoubt = unclean || unknown || !status.quorate || status.warnings.some(each => each.node === name);
+  return actions(state,
+    ...[standby ? 'online' : 'standby', maintenance ? 'ready' : 'maintenance'].map(verb => [true, verb, 'node', verb, name]),
+    [fenceable, 'fence', 'fence', 'node', name],
+    [!status.members.includes(name) && !online && inDoubt, 'confirm', 'fence', 'confirm', name, '--force'],
+    // A member is removed with `cluster remove`.
+    [!online && !(name in status.hosts), 'delete', 'configure', 'delete', name]);
+}
+
+function ticketDialog([id], state) {
+  const ticket = state.status.tickets.find(each => each.id === id);
   return [
     h('h1', {}, id, h('small', {}, t(ticket?.granted ? 'granted' : 'revoked'))),
-    actions(user,
-      ticket?.granted ? action('revoke', 'ticket', 'revoke', id) : action('grant', 'ticket', 'grant', id),
-      ticket?.standby ? action('activate', 'ticket', 'activate', id) : action('standby', 'ticket', 'standby', id)),
+    actions(state, ...[ticket?.granted ? 'revoke' : 'grant', ticket?.standby ? 'activate' : 'standby']
+      .map(verb => [true, verb, 'ticket', verb, id])),
   ];
 }
 
@@ -164,7 +185,7 @@ function valueForm(what, id, kinds) {
 
 function failureDialog([name], state) {
   const forecast = state.report?.forecasts.find(each => each.failure === name);
-  return [h('h1', {}, name), forecast && impact(forecast, state.user)];
+  return [h('h1', {}, name), forecast && impact(forecast, state)];
 }
 
 function commandDialog(command, state, preview, {error, busy, apply, leave}) {
@@ -203,11 +224,16 @@ function consequence({service, change, from, to, downtimeSeconds}) {
   ];
 }
 
+const baseId = resource => resource.id.replace(/:\d+$/, '');
+
+const primitives = resource => resource.children?.flatMap(primitives) ?? [resource];
+
+/** Returns a resource after its ancestors, or null if it does not exist. */
 function find(resources, id) {
   for (const resource of resources) {
-    const found = resource.id.replace(/:\d+$/, '') === id ? resource : find(resource.children ?? [], id);
-    if (found) {
-      return found;
+    const rest = baseId(resource) === id ? [] : find(resource.children ?? [], id);
+    if (rest) {
+      return [resource, ...rest];
     }
   }
   return null;

@@ -1,5 +1,6 @@
 // The failure analysis: a matrix of single failures and the affected services.
 import {Component, h} from './preact.module.js';
+import {commandButton} from './commands.js';
 import {path} from './links.js';
 import {get} from './server.js';
 import {t} from './messages.js';
@@ -34,7 +35,7 @@ export class Failures extends Component {
   render({state}) {
     const {report, filter, failed} = state;
     if (!report) {
-      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || t('simulating'));
+      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || [t('simulating'), ' ', t('needsIdleCpu')]);
     }
     const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
       .filter(name => name.toLowerCase().includes(filter.toLowerCase()));
@@ -80,7 +81,7 @@ function cell(forecast, name) {
 }
 
 /** Describes the impact of a failure, and the command that reduces it. */
-export function impact(forecast, user) {
+export function impact(forecast, state) {
   const downtimes = Object.entries(forecast.downtimeSeconds).map(([name, seconds]) => `${name} (${seconds} s)`);
   const harmless = affectedServices(forecast).length === 0;
   return [
@@ -94,7 +95,6 @@ export function impact(forecast, user) {
     forecast.causes.map(cause => h('p', {}, h('b', {}, cause.subject), ' ', cause.because)),
     !forecast.remedy && forecast.advice && h('p', {}, t('recommendation'), ' ', forecast.advice),
     forecast.remedy && h('p', {}, t('reduceImpact'), ' ', h('code', {}, forecast.remedy)),
-    forecast.remedy && user.role === 'operator' && h('nav', {},
-      h('a', {class: 'button main', href: path('do', ...forecast.remedy.split(' '))}, t('preview'))),
+    forecast.remedy && h('nav', {}, commandButton(state, t('preview'), ...forecast.remedy.split(' '))),
   ];
 }

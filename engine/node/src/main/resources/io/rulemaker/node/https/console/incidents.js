@@ -1,8 +1,9 @@
 // The recent timeline, and the incident reports.
 import {Component, h} from './preact.module.js';
+import {commandButton} from './commands.js';
 import {path} from './links.js';
 import {get} from './server.js';
-import {Timeline} from './timeline.js';
+import {seconds, Timeline} from './timeline.js';
 import {t} from './messages.js';
 
 /** Loads a path of the API and renders the response. */
@@ -40,7 +41,7 @@ export function incidents({state}) {
   return id
     ? h(Loaded, {
       key: id, from: '/incidents/' + encodeURIComponent(id),
-      draw: ({timeline, incidents: [incident]}) => [incidentReport(incident, state.user), h(Timeline, {timeline})],
+      draw: ({timeline, incidents: [incident]}) => [incidentReport(incident, state), h(Timeline, {timeline, eventsFirst: true})],
     })
     : h(Loaded, {
       key: 'incidents', from: '/timeline', draw: all => all.incidents.length === 0
@@ -52,8 +53,6 @@ export function incidents({state}) {
             h('small', {}, outageSummary(incident)))))),
     });
 }
-
-const seconds = ms => (ms / 1000).toFixed(1);
 
 const time = ms => new Date(ms).toLocaleTimeString(undefined, {hour12: false});
 
@@ -77,17 +76,14 @@ function interruption({service, from, to, confirmedMs, noticedMs, endMs}, down, 
 }
 
 /** Describes an incident, its outages and a suggested remedy. */
-function incidentReport(incident, user) {
+function incidentReport(incident, state) {
   const longestMs = Math.max(1, ...[...incident.outages, ...incident.unknown].map(each => each.endMs - each.confirmedMs));
   return h('section', {class: 'report'},
     h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
     h('ul', {class: 'outages'}, incident.outages.map(each => interruption(each, true, longestMs)),
       incident.unknown.map(each => interruption(each, false, longestMs))),
     incident.blocker && h('p', {class: 'problem bad'}, incident.blocker),
-    h('ul', {}, incident.decisions.flatMap(each => each.causes).map(cause =>
-      h('li', {}, h('b', {}, `${cause.subject}: ${cause.what}`), ' ', cause.because))),
     incident.longestStep && h('p', {}, h('small', {}, t('longest')), ' ', incident.longestStep),
     incident.remedy && h('p', {}, h('small', {}, t('reduceImpact')), ' ', h('code', {}, incident.remedy), ' ',
-      user.role === 'operator' &&
-        h('a', {class: 'button', href: path('do', ...incident.remedy.split(' '))}, t('preview'))));
+      commandButton(state, t('preview'), ...incident.remedy.split(' '))));
 }

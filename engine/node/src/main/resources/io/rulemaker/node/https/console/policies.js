@@ -1,5 +1,6 @@
 // The active custom policies and their conclusions, and an editor for trying a policy.
 import {Component, h} from './preact.module.js';
+import {canChange, commandButton} from './commands.js';
 import {path} from './links.js';
 import {get, post} from './server.js';
 import {t} from './messages.js';
@@ -41,6 +42,7 @@ export class Policies extends Component {
 
   /** Shows how the policy would change the current decision, without loading it. */
   async tryIt() {
+    this.setState({difference: {pending: true}});
     try {
       this.setState({difference: await post('/policies/compare', {policies: this.files()})});
     } catch (error) {
@@ -58,9 +60,10 @@ export class Policies extends Component {
       policies?.length === 0 && h('p', {class: 'facts'}, t('builtInOnly')),
       policies?.map(policy => h('article', {class: 'policy', key: policy.name},
         h('h2', {}, policy.name),
-        state.user.role === 'operator' && h('nav', {},
+        // A local policy, which is named by its path, can be changed only on its host.
+        state.user.role === 'operator' && !policy.name.includes('/') && h('nav', {},
           h('button', {class: 'button', onClick: () => this.setState({text: policy.text, name: policy.name})}, t('edit')),
-          h('a', {class: 'button', href: path('do', 'policy', 'remove', policy.name)}, t('remove'))),
+          commandButton(state, t('remove'), 'policy', 'remove', policy.name)),
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
           rule.conclusions.length === 0 ? h('small', {}, ' ' + t('noConclusions'))
             : h('ul', {}, rule.conclusions.map(fact => h('li', {}, h('code', {}, fact))))))))),
@@ -77,10 +80,10 @@ export class Policies extends Component {
           onInput: event => this.setState({text: event.target.value, difference: null}),
         }),
         difference && h('pre', {class: difference.error ? 'problem bad' : ''},
-          difference.error ?? comparisonText(difference)),
+          difference.pending ? t('simulating') : difference.error ?? comparisonText(difference)),
         h('nav', {},
           h('button', {class: 'button main'}, t('tryIt')),
-          h('button', {
+          canChange(state) && h('button', {
             class: 'button', type: 'button',
             onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load'); },
           }, t('load')))),

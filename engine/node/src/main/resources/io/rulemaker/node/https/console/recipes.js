@@ -1,5 +1,6 @@
 // Forms that configure a common application from a recipe.
 import {Component, h} from './preact.module.js';
+import {canChange} from './commands.js';
 import {path} from './links.js';
 import {get} from './server.js';
 import {t} from './messages.js';
@@ -28,7 +29,7 @@ export class Recipes extends Component {
       .map(([name, {title, prepare, parameters}]) => h('details', {class: 'policy', name: 'recipe', key: name},
         h('summary', {}, h('b', {}, name), ' ', title),
         prepare && h('p', {}, h('small', {}, t('prepare')), ' ', prepare),
-        state.user.role === 'operator' && h('form', {
+        canChange(state) && h('form', {
           onSubmit: event => { event.preventDefault(); this.preview(name, event.target); },
         },
           Object.entries(parameters).map(([key, parameter]) => h('label', {key},

@@ -8,13 +8,16 @@ const CONTEXT_MS = 15000;
 /** The number of actions shown around the selected time. */
 const MAX_ACTIONS = 30;
 
-/** Matches a successful fencing, which belongs to an incident but is not an error. */
-const FENCED = /^fencing of \S+ succeeded/;
+const MAX_EVENTS = 200;
+
+/** Matches the actions that two consecutive decisions can both execute. */
+const REPEATABLE = /\b(Restart|Reload) /;
 
 /**
  * Renders the `timeline` of /api/v1/timeline.
  * @param timeline.fromMs the start time; near 0 for a simulation, whose times are shown as offsets
  * @param replay the steps of a replayed scenario, if any
+ * @param eventsFirst whether the events come before the chart, in chronological order
  */
 export class Timeline extends Component {
   constructor({timeline}) {
@@ -34,7 +37,7 @@ export class Timeline extends Component {
     this.setState({at, from: Math.max(fromMs, at - half), to: Math.min(Math.max(toMs, fromMs + 1), at + half)});
   }
 
-  render({timeline, replay}, {at, from, to}) {
+  render({timeline, replay, eventsFirst}, {at, from, to}) {
     const {events, actions, runPeriods} = timeline;
     const place = (fromMs, toMs) => ({
       left: `${100 * (Math.max(fromMs, from) - from) / (to - from)}%`,
@@ -52,7 +55,15 @@ export class Timeline extends Component {
     ])].sort();
     const services = [...new Set(runPeriods.map(period => period.service))].sort();
     const time = clock(timeline.fromMs, replay?.startMs);
+    const list = listed => h('ol', {class: 'events'}, listed.slice(0, MAX_EVENTS).map(each =>
+      h('li', {class: `${isFailure(each) ? 'failure' : 'news'}${each.atMs > at ? ' later' : ''}`},
+        h('button', {onClick: () => this.setState({at: each.atMs, from: each.atMs - CONTEXT_MS, to: each.atMs + CONTEXT_MS})},
+          time(each.atMs)),
+        h('div', {}, each.text,
+          each.kind !== 'DECISION' && each.details.length > 0 && h('pre', {}, each.details.join('\n')),
+          each.lines.map(([action, cause]) => h('small', {}, h('b', {}, action), cause && ` ${cause}`))))));
     return h('div', {class: 'timeline'},
+      eventsFirst && list(distinct(events.slice(-MAX_EVENTS))),
       h('div', {class: 'moment'},
         h('output', {}, time(at)),
         h('input', {
@@ -91,27 +102,59 @@ export class Timeline extends Component {
               h('i', {class: gap.down ? 'gap' : 'unknown', style: place(gap.fromMs, gap.toMs), title: gapLabel(gap)},
                 gapLabel(gap))),
         ]))),
-      h('ol', {class: 'events'}, events.toReversed().slice(0, 200).map(each =>
-        h('li', {class: `${FENCED.test(each.text) ? 'news' : each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
-          h('button', {onClick: () => this.setState({at: each.atMs, from: each.atMs - CONTEXT_MS, to: each.atMs + CONTEXT_MS})},
-            time(each.atMs)),
-          h('div', {}, each.text, each.kind === 'FAILURE' && each.details.length > 0
-            ? h('pre', {}, each.details.join('\n'))
-            : each.details.map(line => h('small', {}, line.replace(/^\* /, ''))))))));
+      !eventsFirst && list(distinct(events).toReversed()));
   }
 }
 
+/**
+ * Returns the events without repetitions, each with the lines that it adds. A decision names the
+ * events that triggered it, and contains the unfinished actions of the previous decision.
+ */
+function distinct(events) {
+  let [triggers, planned, electedMs] = [[], [], null];
+  return events.flatMap(event => {
+    const {atMs, kind, code, subject, text} = event;
+    if (kind === 'DECISION') {
+      const all = linesOf(event);
+      const lines = all.filter(([action]) => !planned.includes(action) || REPEATABLE.test(action));
+      const rest = text.split('; ').filter(trigger => !triggers.includes(trigger)).join('; ');
+      [triggers, planned] = [[], all.map(([action]) => action)];
+      return lines.length > 0 || rest ? [{...event, text: rest || t('decision'), lines}] : [];
+    }
+    triggers.push(text);
+    planned = isFailure(event) ? [] : planned;
+    electedMs = code === 'LEADER_ELECTED' ? atMs : electedMs;
+    const followsNewLeader = code === 'NODE_JOINED' && atMs === electedMs && !isDown(events, subject, atMs - 1);
+    return followsNewLeader ? [] : [{...event, lines: linesOf({...event, details: []})}];
+  });
+}
+
+/** Returns the actions and outages of an event as [action, cause]. */
+function linesOf({details, causes}) {
+  const isOutage = cause => cause.what === 'Down';
+  const repeatsAction = outage => causes.some(other =>
+    !isOutage(other) && other.subject === outage.subject && other.because === outage.because);
+  return [
+    ...causes.every(isOutage) ? details.map(line => [line.replace(/^\* /, '')]) : [],
+    ...causes.filter(cause => !(isOutage(cause) && repeatsAction(cause)))
+      .map(({subject, what, because}) => [`${subject}: ${what}`, because]),
+  ];
+}
+
+/** A successful fencing belongs to an incident, but is not an error. */
+const isFailure = ({kind, code}) => kind === 'FAILURE' && code !== 'NODE_FENCED';
+
 /** Whether a node was lost, fenced or stopped before a time, and has not rejoined since. */
 function isDown(events, node, at) {
-  const last = events.findLast(each => each.subject === node && each.atMs <= at
-    && / (joined|was lost|left|succeeded( \(.*\))?)$/.test(each.text));
-  return Boolean(last) && !last.text.endsWith(' joined');
+  const last = events.findLast(each => each.subject === node && each.atMs <= at && each.code.startsWith('NODE_'));
+  return Boolean(last) && last.code !== 'NODE_JOINED';
 }
 
 const lane = (name, bars) =>
   h('div', {class: 'lane'}, h('b', {title: name}, name), h('span', {}, bars));
 
-const seconds = ms => (ms / 1000).toFixed(1);
+/** Rounds down, as the cluster's messages do. */
+export const seconds = ms => (Math.trunc(ms / 100) / 10).toFixed(1);
 
 /** Divides the run periods of a service into periods that do not overlap, each with all its nodes. */
 function stays(runPeriods) {

@@ -1,19 +1,21 @@
 // Explains the placement of a resource with one bar of score contributions per node.
 import {h} from './preact.module.js';
-import {path} from './links.js';
+import {commandButton} from './commands.js';
 import {t} from './messages.js';
 
 const INFINITY = 1000000;
 
 /** Renders the explanation of a resource and of its members. */
-export function why(explanation, user) {
+export function why(explanation, state) {
   const parts = leaves(explanation);
-  return [suggestion(explanation), ...parts.map(part => {
+  return [suggestion(explanation), ...parts.map((part, index) => {
     const largest = Math.max(1, ...part.nodes.flatMap(node =>
       node.contributions.map(each => Math.abs(each.score)).filter(score => score < INFINITY)));
     return h('section', {class: 'why', 'aria-label': part.resource},
       parts.length > 1 && h('h2', {}, part.resource),
-      part.nodes.map(node => bar(node, largest, explanation, user)));
+      part.nodes.map(node => bar(node, largest, explanation.obstacles[node.node] ?? [],
+        index === 0 && explanation.options.moveTargets.includes(node.node) &&
+          commandButton(state, t('moveTo', node.node), 'resource', 'move', explanation.resource, node.node))));
   })];
 }
 
@@ -25,8 +27,7 @@ function leaves(explanation) {
     ? [explanation] : explanation.parts.flatMap(leaves);
 }
 
-function bar(node, largest, {resource, obstacles}, user) {
-  const needed = obstacles[node.node] ?? [];
+function bar(node, largest, needed, moveButton) {
   return h('div', {class: node.chosen ? 'score chosen' : 'score', key: node.node},
     h('b', {}, node.node),
     h('span', {class: 'bar'}, node.contributions.map(part => h('i', {
@@ -36,16 +37,14 @@ function bar(node, largest, {resource, obstacles}, user) {
     }))),
     h('span', {class: 'sum'}, number(node.score)),
     h('ul', {},
-      node.obstacle && h('li', {class: 'bad'}, node.obstacle),
+      needed.length === 0 && node.obstacle && h('li', {class: 'bad'}, node.obstacle),
       node.contributions.map(part =>
         h('li', {}, h('b', {}, score(part)), ' ', part.source,
           h('small', {}, ' ' + [part.text, ...part.source.startsWith('rule ') ? part.facts : []].join('; ')))),
       node.promotion.map(part =>
         h('li', {}, t('forPromotion', score(part)), ' ', part.source, h('small', {}, ' ' + part.text)))),
     needed.length > 0 && h('p', {}, h('small', {}, t('needed', node.node)), ' ', needed.join('; ')),
-    needed.length > 0 && !node.obstacle && user.role === 'operator' &&
-      h('a', {class: 'button', href: path('do', 'resource', 'move', resource, node.node)},
-        t('moveTo', node.node)));
+    moveButton);
 }
 
 const score = part => part.set ? '=' + number(part.score) : part.score > 0 ? '+' + number(part.score) : number(part.score);
