@@ -24,8 +24,7 @@ final class CommandOverview {
       Operate resources and nodes:
         resource             Start, stop, move and clean up resources
         node                 Set standby or maintenance; show or set node attributes
-        fence                Fence a node, or check fence devices and history
-        ticket               Grant and revoke tickets
+        fence, ticket        Fence a node or check devices; grant and revoke tickets
       Configure the cluster:
         configure, property  Edit resources and constraints; set cluster properties
         policy               Check, test and load custom policies
@@ -38,6 +37,7 @@ final class CommandOverview {
         simulate, compare    Show the scheduler's actions; compare with Pacemaker's
         replay, explore      Replay a failure scenario; search for harmful faults
       Set up hosts:
+        demo                 Run a disposable three-node cluster on this machine
         cluster, witness     Create, join or back up a cluster; run a tie-breaker
         completion           Print the completion script for bash and zsh
       %s

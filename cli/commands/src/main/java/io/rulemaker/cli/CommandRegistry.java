@@ -1,6 +1,7 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.cli.cluster.ClusterCommand;
+import io.rulemaker.cli.demo.DemoCommand;
 import io.rulemaker.cli.live.AgentsCommand;
 import io.rulemaker.cli.live.ClusterPolicies;
 import io.rulemaker.cli.live.ConfigureCommand;
@@ -63,6 +64,7 @@ final class CommandRegistry {
           "policy",
           "cluster",
           "witness",
+          "demo",
           "completion",
           "warm-up");
 
@@ -168,6 +170,7 @@ final class CommandRegistry {
       case "completion" -> List.of(CompletionCommand.class);
       case "configure" ->
           List.of(ConfigureCommand.class, ConfigureIds.class, ConfigureHistory.class);
+      case "demo" -> List.of(DemoCommand.class);
       case "explain" -> List.of(ExplainCommand.class);
       case "explore" -> List.of(ExploreCommand.class);
       case "fence" -> List.of(FenceCommand.class);

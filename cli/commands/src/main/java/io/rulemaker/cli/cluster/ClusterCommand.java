@@ -194,7 +194,7 @@ public final class ClusterCommand {
   }
 
   /** Returns the command with which this program was invoked. */
-  static String launcher() {
+  public static String launcher() {
     return System.getenv().getOrDefault("RULEMAKER_LAUNCHER", "rulemaker");
   }
 

@@ -224,7 +224,7 @@ public final class ConfinedJvm {
   }
 
   /** Returns the jar or directory from which a class was loaded. */
-  private static Path location(Class<?> type) {
+  public static Path location(Class<?> type) {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 

@@ -1,0 +1,219 @@
+package io.rulemaker.cli.demo;
+
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.HostPort;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.config.NodeConfig;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs a disposable cluster, prints what it does, and reads commands from the terminal. */
+@Command(
+    name = "demo",
+    description =
+        "Run a disposable three-node cluster on loopback, without root. It has a web service, a"
+            + " promotable resource, a policy, fencing and the web console. Prints events and"
+            + " decisions, and runs the commands that you type. Ctrl-C removes the cluster.",
+    exitCodeList = {
+      "0:stopped with 'quit' or Ctrl-D",
+      "64:invalid option or argument",
+      "69:the cluster did not start",
+      "74:the temporary directory is unusable",
+      "77:run as root on a cluster node",
+      "102:cannot connect to the broker",
+      "130:stopped with Ctrl-C"
+    })
+public final class DemoCommand implements Callable<Integer> {
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final long POLL_INTERVAL_MS = 400;
+  private static final int CONNECT_TIMEOUT_MS = 10_000;
+  private static final String PROMPT = "demo> ";
+  private static final String ERASE_LINE = "\r\033[K";
+
+  @Option(
+      names = "--bootstrap",
+      paramLabel = "HOST:PORT",
+      description = "Connect the nodes through this Kafka broker instead of directly.")
+  private String bootstrap;
+
+  @Mixin private Output output;
+
+  /** Held while a typed command runs, so that events do not overwrite an editor. */
+  private final Lock terminal = new ReentrantLock();
+
+  private final DemoEvents events = new DemoEvents();
+  private boolean interactive;
+
+  @Override
+  public Integer call()
+      throws IOException, CommandFailure, GeneralSecurityException, InterruptedException {
+    output.rejectXml();
+    if (Files.isWritable(NodeConfig.FILE)) {
+      throw DENIED.exception(
+          "This host is a cluster node. Run the demo as an unprivileged user, so that it cannot affect that node.");
+    }
+    HostPort broker = bootstrap == null ? null : broker();
+    interactive = output.isText() && isTerminal(0) && isTerminal(1);
+    output.progress("Starting the nodes n1, n2 and n3 on loopback. This can take a minute ...");
+    try (DemoCluster cluster = new DemoCluster()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "demo-shutdown"));
+      DemoFiles.Access access = cluster.start(broker);
+      Instant deadline = Instant.now().plus(START_TIMEOUT);
+      while (!isReady(cluster, access)) {
+        cluster.requireStarting(deadline);
+        Thread.sleep(POLL_INTERVAL_MS);
+      }
+      follow(cluster, access);
+    }
+    return ExitCodes.OK;
+  }
+
+  private HostPort broker() {
+    try {
+      HostPort broker = HostPort.parse(bootstrap);
+      if (!isListening(broker)) {
+        throw UNREACHABLE.exception(
+            "Cannot connect to a Kafka broker at '%s'. Start it, or omit --bootstrap.", broker);
+      }
+      return broker;
+    } catch (IllegalArgumentException e) {
+      throw INVALID_ARGUMENT.exception(
+          e, "Invalid --bootstrap '%s': expected HOST:PORT.", bootstrap);
+    }
+  }
+
+  private static boolean isReady(DemoCluster cluster, DemoFiles.Access access) {
+    return Stream.of(access.web(), access.console())
+            .allMatch(url -> isListening(HostPort.parse(URI.create(url).getAuthority())))
+        && cluster.ask(Admin::state).filter(Reply.State::settled).isPresent();
+  }
+
+  private static boolean isListening(HostPort address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(address.resolve(), CONNECT_TIMEOUT_MS);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean isTerminal(int descriptor) throws IOException {
+    return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+        .toString()
+        .matches("/dev/(pts|tty).*");
+  }
+
+  /** Prints the instructions. Then prints events and reloads the policy until the demo ends. */
+  private void follow(DemoCluster cluster, DemoFiles.Access access)
+      throws IOException, InterruptedException {
+    File policy = cluster.files.file(DemoFiles.POLICY).toFile();
+    long loadedMs = policy.lastModified();
+    long readyMs = System.currentTimeMillis();
+    output.show(access, Files.readAllLines(cluster.files.file("help.txt")));
+    showIfInteractive(PROMPT);
+    if (interactive) {
+      DaemonThread.begin(() -> readCommands(cluster), "demo-prompt");
+    }
+    List<DemoEvents.Entry> pending = new ArrayList<>();
+    while (cluster.isOpen()) {
+      cluster.bootRequested();
+      long savedMs = policy.lastModified();
+      if (savedMs != loadedMs && policy.length() > 0) {
+        loadedMs = savedMs;
+        pending.addAll(load(cluster, policy));
+      }
+      cluster
+          .ask(admin -> admin.history().incidents(null).timeline())
+          .ifPresent(timeline -> pending.addAll(events.next(timeline, System.currentTimeMillis())));
+      // The events of the start would push the instructions off the screen.
+      pending.removeIf(entry -> entry.atMs() < readyMs);
+      printAndClear(pending);
+      Thread.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  private static List<DemoEvents.Entry> load(DemoCluster cluster, File policy) throws IOException {
+    Process command = cluster.command("policy load " + policy).redirectErrorStream(true).start();
+    try (BufferedReader messages = command.inputReader(UTF_8)) {
+      return messages
+          .lines()
+          .map(
+              line ->
+                  new DemoEvents.Entry(
+                      System.currentTimeMillis(), "policy", line.replaceFirst("^rulemaker: ", "")))
+          .toList();
+    }
+  }
+
+  private void printAndClear(List<DemoEvents.Entry> entries) {
+    if (!entries.isEmpty() && terminal.tryLock()) {
+      try {
+        showIfInteractive(ERASE_LINE);
+        entries.forEach(entry -> output.show(entry, entry.line()));
+        entries.clear();
+        showIfInteractive(PROMPT);
+      } finally {
+        terminal.unlock();
+      }
+    }
+  }
+
+  private void showIfInteractive(String text) {
+    output.console.out().print(interactive ? text : "");
+    output.console.flush();
+  }
+
+  private void readCommands(DemoCluster cluster) {
+    try (cluster;
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
+      for (String line = input.readLine();
+          line != null && !line.strip().matches("quit|exit");
+          line = input.readLine()) {
+        terminal.lock();
+        try {
+          if (!line.isBlank()) {
+            // Accept a command that was copied with the program name.
+            cluster
+                .command(line.replaceFirst("^\\s*\\S*rulemaker ", ""))
+                .inheritIO()
+                .start()
+                .onExit()
+                .join();
+          }
+          showIfInteractive(PROMPT);
+        } finally {
+          terminal.unlock();
+        }
+      }
+    } catch (IOException e) {
+      output.console.warn("Cannot read or run a command: " + e.getMessage());
+    }
+  }
+}
