@@ -1,81 +1,69 @@
 package io.rulemaker.node.https;
 
-import io.rulemaker.analysis.history.IncidentFinder;
-import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.controller.port.Message;
-import io.rulemaker.controller.report.Incidents;
-import io.rulemaker.controller.report.Timeline;
-import io.rulemaker.scenarios.ScenarioReader;
-import io.rulemaker.scenarios.replay.Replay;
-import io.rulemaker.scenarios.replay.ReplayListener;
+import io.rulemaker.cli.demo.TestDemo;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generates the web console screenshots for the documentation. This is not a test and runs only
- * when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=DIRECTORY}.
+ * Takes the documentation's screenshots of the console, from the demo. This is not a test and runs
+ * only when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=DIRECTORY}. The failure
+ * analysis needs an idle CPU.
  */
-class ConsolePictures extends HttpsTest {
-  /**
-   * The name and URL fragment of each screenshot. Order matters: a dialog opens on top of the
-   * previous entry's page.
-   */
-  private static final List<List<String>> PAGES =
-      List.of(
-          List.of("cluster", ""),
-          List.of("why", "resource/vip"),
-          List.of("action", "do/node/standby/n1"),
-          List.of("failures", "failures"),
-          List.of("timeline", "timeline"),
-          List.of("incident", "incidents/ID"),
-          List.of("policies", "policies"),
-          List.of("recipes", "recipes"));
+class ConsolePictures {
+  private final Path pictures = Path.of(System.getProperty("pictures", "target/pictures"));
 
   @Test
-  void generatesScreenshots() throws Exception {
-    Path pictures =
-        Files.createDirectories(Path.of(System.getProperty("pictures", "target/pictures")));
-    cluster.carriesOut = true;
-    cluster.begin(
-        Path.of("src/test/resources/io/rulemaker/node/https/shop.crm"), List.of("n1", "n2", "n3"));
-    cluster.account = outage();
-    cluster.playLosses();
-    try (Browser browser = new Browser(directory.resolve("profile"))) {
-      String home = "https://localhost:" + address().getPort() + "/";
-      browser.setViewport(1280, 800, false);
-      browser.open(home, basic("alice", alicesToken));
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void generatesScreenshots(@TempDir Path profile) throws Exception {
+    Files.createDirectories(pictures);
+    try (Browser browser = new Browser(profile);
+        TestDemo demo = new TestDemo("")) {
+      demo.await("demo> ");
+      browser.open(demo.await("https://\\S+"), null);
+      capture(browser, "login", "", ".login", 560);
+      browser.logIn("demo", demo.await("token +(\\S+)"));
       browser.await("document.querySelector('.node')");
-      for (List<String> page : PAGES) {
-        String id = cluster.account.incidents().get(0).id();
-        browser.value("location.hash = '#/" + page.get(1).replace("ID", id) + "'");
-        Thread.sleep(500);
-        browser.await("!/Simulating|Loading/.test(document.body.innerText)");
-        browser.value("document.querySelector('main details')?.setAttribute('open', '')");
-        for (boolean dark : new boolean[] {false, true}) {
-          browser.setViewport(1280, 800, dark);
-          browser.screenshot(pictures.resolve(page.get(0) + (dark ? "-dark" : "") + ".png"));
-        }
-        browser.setViewport(390, 800, false);
-        browser.screenshot(pictures.resolve(page.get(0) + "-phone.png"));
-      }
+      capture(browser, "recipes", "recipes", "main details", 800);
+      capture(browser, "policies", "policies", "article.policy", 760);
+      capture(browser, "failures", "failures", ".map", 720);
+      capture(browser, "healthy", "", ".node", 400);
+      capture(browser, "why", "resource/web", ".why", 720);
+      capture(browser, "node", "node/n2", "dialog dl", 560);
+      capture(browser, "action", "do/node/standby/n2", ".steps", 560);
+
+      demo.type("fail n2\n");
+      demo.await("start web on n3");
+      capture(browser, "incidents", "incidents", ".incidents a", 300);
+      String incident = browser.value("document.querySelector('.incidents a').hash").asText();
+      capture(browser, "incident", incident.substring(2), ".report", 900);
+
+      demo.editPolicy("s/\"fast\",/\"slow\",/; s/200,/-1000000,/");
+      demo.await("was loaded");
+      demo.type("node standby n3\n");
+      demo.await("OUTAGE");
+      capture(browser, "timeline", "timeline", ".lanes", 1200);
+      capture(browser, "cluster", "", ".outage li", 480);
+      capture(browser, "outage", "resource/web", ".why", 720);
     }
   }
 
-  /** Returns the timeline and incidents of a host failure, produced by replaying a scenario. */
-  private static Incidents outage() throws Exception {
-    TimelineBuilder builder = new TimelineBuilder(1_000);
-    long beginMs = 1_795_000_000_000L;
-    Replay.run(
-        ScenarioReader.read(Path.of("../../scenarios/apache-vip/power-off.yaml")),
-        new ReplayListener() {
-          @Override
-          public void onMessage(long timeMs, Message message) {
-            builder.take(beginMs + timeMs, message);
-          }
-        });
-    Timeline timeline = builder.build();
-    return new Incidents(timeline, IncidentFinder.in(timeline));
+  /** Opens a route, waits for an element, and saves the light, dark and phone views. */
+  private void capture(Browser browser, String name, String route, String selector, int height)
+      throws Exception {
+    browser.value("location.hash = '#/" + route + "'");
+    while (!browser.value("!!document.querySelector('" + selector + "')").asBoolean()) {
+      Thread.sleep(500);
+    }
+    browser.value("document.querySelector('main details')?.setAttribute('open', '')");
+    for (boolean dark : new boolean[] {false, true}) {
+      browser.setViewport(1280, height, dark);
+      browser.screenshot(pictures.resolve(name + (dark ? "-dark" : "") + ".png"));
+    }
+    browser.setViewport(390, 800, false);
+    browser.screenshot(pictures.resolve(name + "-phone.png"));
   }
 }
