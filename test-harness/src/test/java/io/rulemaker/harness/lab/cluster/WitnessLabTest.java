@@ -88,7 +88,7 @@ class WitnessLabTest {
         cluster.lab().run(host, "touch", "/run/not-reset");
       }
 
-      cluster.command("node1", "cluster", "stop", "--all");
+      cluster.lab().run("node1", "rulemaker", "cluster", "stop", "--all");
 
       for (String host : hosts) {
         // Together, the two waits outlast the grace period and the watchdog.
