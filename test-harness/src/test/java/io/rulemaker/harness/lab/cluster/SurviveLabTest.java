@@ -39,7 +39,6 @@ class SurviveLabTest {
    */
   private static final String STEADY_START =
       """
-      . /etc/apache2/envvars
       if [ "$__OCF_ACTION" = start ]; then
         sleep 2
         sleep() { command sleep 0.02; }
@@ -66,7 +65,8 @@ class SurviveLabTest {
             "/usr/lib/ocf/resource.d/heartbeat/IPaddr2");
     cluster.lab().write("node1", "/shared/steady-start", "644", STEADY_START);
     String parameters = "<instance_attributes id=\"httpd-p\">";
-    String steady = "<nvpair id='httpd-e' name='envfiles' value='/shared/steady-start'/>";
+    String steady =
+        "<nvpair id='httpd-e' name='envfiles' value='/etc/apache2/envvars /shared/steady-start'/>";
     // A short monitor interval reduces the variance of the failure detection time.
     cluster.configure(
         WebConfiguration.web(cluster.address(), true)
