@@ -19,9 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -45,9 +44,8 @@ public final class CauseRunner implements AutoCloseable {
 
   private final IntFunction<Analyzer> analyzers;
   private final Consumer<RecentCauses> results;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> ThreadPriority.computeThread(task, "causes"));
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(1, task -> ThreadPriority.computeThread(task, "causes"));
   private final Map<Long, Future<Explained>> decisions = new LinkedHashMap<>();
 
   /** The last result; accessed only by {@link #thread}. */
@@ -57,6 +55,10 @@ public final class CauseRunner implements AutoCloseable {
   public CauseRunner(IntFunction<Analyzer> analyzers, Consumer<RecentCauses> results) {
     this.analyzers = analyzers;
     this.results = results;
+  }
+
+  void start() {
+    thread.prestartCoreThread();
   }
 
   /** Queues a decision, given its input with the {@code execution-date}. Returns at once. */

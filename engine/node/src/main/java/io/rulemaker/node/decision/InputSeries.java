@@ -55,6 +55,10 @@ public final class InputSeries implements AutoCloseable {
     this.directory = directory;
   }
 
+  void start() {
+    writer.prestartCoreThread();
+  }
+
   /** Stores an input asynchronously, unless its series limit is 0. */
   public void save(MemberOutput.SaveInput input) {
     if (input.limit() != 0) {
