@@ -385,9 +385,9 @@ public final class Cluster {
   }
 
   /** Records that a rule's conclusion names a resource or node that does not exist. */
-  public void reportUnknownName(String rule, String kind, String name) {
+  public void reportUnknownName(Code code, String rule, String kind, String name) {
     error(
-        Code.IGNORED_CONCLUSION,
+        code,
         null,
         "%s refers to %s '%s', which does not exist; the conclusion is ignored"
             .formatted(rule, kind, name),

@@ -110,7 +110,7 @@ final class ConclusionApplier {
       return part.parent instanceof Group ? part.parent : part;
     }
     cluster.warn(
-        Code.IGNORED_CONCLUSION,
+        cluster.ruleSources.containsKey(source) ? Code.IGNORED_CONCLUSION : Code.NOT_PROMOTABLE,
         null,
         "%s affects the promotion of '%s', which is not promotable; the conclusion has no effect"
             .formatted(source, resource),
@@ -133,7 +133,8 @@ final class ConclusionApplier {
   private void reportUnknown(String source, String what, String name) {
     RuleSource known = cluster.ruleSources.get(source);
     String rule = known == null ? "policy '" + source + "'" : known.rule().toString();
-    cluster.reportUnknownName(rule, what, name);
+    cluster.reportUnknownName(
+        known == null ? Code.UNKNOWN_REFERENCE : Code.IGNORED_CONCLUSION, rule, what, name);
   }
 
   /**

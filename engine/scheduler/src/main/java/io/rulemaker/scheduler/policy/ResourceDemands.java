@@ -102,7 +102,10 @@ final class ResourceDemands {
     List<Resource> named = ResourceNames.resolve(cluster, name);
     if (named.isEmpty()) {
       cluster.reportUnknownName(
-          String.valueOf(conclusions.derivationOf(conclusion)), "resource", name);
+          Code.IGNORED_CONCLUSION,
+          String.valueOf(conclusions.derivationOf(conclusion)),
+          "resource",
+          name);
     }
     return named;
   }

@@ -206,6 +206,7 @@ public final class UserPolicyRun {
   }
 
   private void unknown(Object conclusion, String kind, String name) {
-    cluster.reportUnknownName(String.valueOf(conclusions.derivationOf(conclusion)), kind, name);
+    cluster.reportUnknownName(
+        Code.IGNORED_CONCLUSION, String.valueOf(conclusions.derivationOf(conclusion)), kind, name);
   }
 }
