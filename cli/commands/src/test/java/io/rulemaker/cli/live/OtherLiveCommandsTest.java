@@ -38,13 +38,15 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
         new Reply.Fencing("n3", "reboot", "n1", 1_795_000_000_000L, "done", "by ipmi", 0));
     assertEquals(
         """
+        OUTAGE: db is not known to be running: see 'rulemaker explain db'
+
         WARNING: Fencing is disabled. A network failure can run a resource on two nodes and corrupt its data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.
 
         Cluster Summary:
           * Cluster name: demo
           * Current DC: n1 (term 65) - partition with quorum
           * Members connected to n1: n1 n2 n3
-          * Problems: failed: db_start_0 on n2 (no space left), offline node: n3
+          * Problems: service down: db, failed: db_start_0 on n2 (no space left), offline node: n3
           * Transition: no pending actions
           * Last change: 2026-11-21 12:00:00Z, configuration version 0.5.3 (test)
           * 3 nodes configured

@@ -156,8 +156,9 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void statusStartsWithWarningWhileFencingIsDisabled() {
-    assertTrue(ok("status").startsWith("WARNING: Fencing is disabled."), output);
+  void statusWarnsAfterOutagesWhileFencingIsDisabled() {
+    assertTrue(
+        ok("status").matches("OUTAGE: db .*\n\nWARNING: Fencing is disabled\\.(?s).*"), output);
     assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
     ok("property", "set", "--force", "stonith-enabled=true");
     assertFalse(ok("status").contains("WARNING"), output);

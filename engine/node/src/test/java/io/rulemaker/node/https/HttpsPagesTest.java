@@ -72,11 +72,11 @@ class HttpsPagesTest extends HttpsTest {
         new Reply.Fencing("n2", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
     JsonNode problems = new ObjectMapper().readTree(get("/api/v1/status").body()).get("problems");
     assertEquals("ERROR", problems.get(0).get("severity").asText(), problems.toString());
-    assertEquals("failed", problems.get(0).get("kind").asText());
-    assertTrue(problems.get(0).get("subjects").toString().contains("no space left"));
-    assertEquals("[\"resource\",\"cleanup\"]", problems.get(0).get("remedy").toString());
+    assertEquals("[\"db\"]", problems.get(0).get("subjects").toString());
+    assertTrue(problems.get(1).get("subjects").toString().contains("no space left"));
+    assertEquals("[\"resource\",\"cleanup\"]", problems.get(1).get("remedy").toString());
     assertEquals(
-        List.of("failed", "joining", "fencing", "fencing-disabled"),
+        List.of("outage", "failed", "joining", "fencing", "fencing-disabled"),
         problems.findValuesAsText("kind"));
     cluster.leader = null;
     Thread.sleep(1_100); // Wait for the one-second state cache to expire.
