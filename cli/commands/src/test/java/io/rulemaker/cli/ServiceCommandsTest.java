@@ -114,7 +114,7 @@ class ServiceCommandsTest {
     ChildCommand warning =
         new ChildCommand(
             1,
-            "CLUSTER WARN: failed: db_start_0 on n2 (no space left), offline node: n3, FENCING DISABLED\n");
+            "CLUSTER WARN: service down: db, failed: db_start_0 on n2 (no space left), offline node: n3, FENCING DISABLED\n");
 
     assertEquals(warning, shell("USER=other RULEMAKER_SOCKET=x ./rulemaker status --socket s -s"));
     assertEquals(List.of(System.getProperty("user.name")), users);

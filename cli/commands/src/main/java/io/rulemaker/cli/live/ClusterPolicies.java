@@ -1,6 +1,5 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.PolicyChanges;
@@ -11,9 +10,7 @@ import io.rulemaker.analysis.report.SummarySection;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -132,21 +129,12 @@ public final class ClusterPolicies extends ClusterChangeCommand {
      * directories differ between hosts.
      */
     List<PolicySource> read() {
-      Map<String, PolicySource> policies = new LinkedHashMap<>();
-      for (PolicySource source : EffectivePolicies.read(paths)) {
-        String name = source.name();
-        if (policies.put(name, new PolicySource(name, source.text())) != null) {
-          throw INVALID_CONFIGURATION.exception(
-              "Duplicate policy name '%s': policies are identified by file name. Rename"
-                  + " one file.",
-              name);
-        }
-      }
+      List<PolicySource> policies = EffectivePolicies.read(paths);
 
       if (policies.isEmpty()) {
         throw NOT_FOUND.exception("No policy files (.drl) found in %s.", paths);
       }
-      return List.copyOf(policies.values());
+      return policies.stream().map(each -> new PolicySource(each.name(), each.text())).toList();
     }
   }
 }

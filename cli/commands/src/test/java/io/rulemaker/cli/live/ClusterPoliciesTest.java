@@ -208,7 +208,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     Path other = Files.createDirectory(directory.resolve("other")).resolve("full.drl");
     Files.writeString(other, NEVER_ON_N1.replace("nothing new", "nothing"));
     String error = refused(78, "policy", "load", file.toString(), other.toString());
-    assertTrue(error.contains("Duplicate policy name 'full.drl'"), error);
+    assertTrue(error.contains("full.drl' has the same name"), error);
     assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 
