@@ -90,4 +90,17 @@ class RejoinDuringDecisionTest {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertEquals(Set.of(node), cluster.nodesOf("db"), cluster.describe());
   }
+
+  @Test
+  void followerWithOutdatedStatusDoesNotReportConvergence() {
+    startWithDbOn("a", false);
+    cluster.virtual.setDecisionDuration(DECISION_MS);
+
+    awaitDecisionAfter(() -> cluster.machine("c").pause(true));
+    cluster.machine("c").pause(false);
+    cluster.run(DECISION_MS / 2);
+
+    assertEquals("a", cluster.machine("c").state().leader());
+    assertFalse(cluster.machine("c").state().settled());
+  }
 }

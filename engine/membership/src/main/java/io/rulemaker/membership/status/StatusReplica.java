@@ -77,6 +77,14 @@ public final class StatusReplica {
     return settled;
   }
 
+  /**
+   * Records that the leader has a newer status, so that it is unknown whether actions are pending.
+   */
+  public void markOutdated() {
+    settled = false;
+    snapshot = null;
+  }
+
   public List<String> notes() {
     return notes;
   }

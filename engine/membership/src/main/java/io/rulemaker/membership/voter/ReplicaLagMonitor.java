@@ -40,7 +40,11 @@ final class ReplicaLagMonitor {
     }
     boolean upToDate =
         replica.term() == heartbeat.term() && replica.number() >= heartbeat.statusNumber();
-    if (status.isDue(heartbeat.statusNumber() != 0 && !upToDate)) {
+    boolean behind = heartbeat.statusNumber() != 0 && !upToDate;
+    if (behind) {
+      replica.markOutdated();
+    }
+    if (status.isDue(behind)) {
       out.send(leader, new MemberMessage.Resync(heartbeat.term()));
     }
   }
