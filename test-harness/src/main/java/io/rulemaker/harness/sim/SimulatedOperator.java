@@ -298,6 +298,7 @@ final class SimulatedOperator {
           }
           StatusView status = StatusView.of(state, cluster.time().nowMs() / 1000);
           if (!status.cluster().failedOperations.isEmpty()
+              || status.health().problems().stream().anyMatch(each -> each.kind().equals("failed"))
               || ConvergenceChecker.findFailedStop(state.cib()) != null) {
             cleanUp(true);
           }

@@ -10,6 +10,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
 import io.rulemaker.scheduler.fence.FencingDigest;
@@ -348,5 +349,20 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(output.contains("Node n1: UNKNOWN"), output);
     assertFalse(output.contains("\t Started") || output.contains("Online: "), output);
     assertFalse(ok("status", "--output-as=json").contains("\"Started\""), output);
+  }
+
+  @Test
+  void reportsFailCountThatOutlivesItsFailedAction() {
+    NodeState.of(cluster.cib, "n2")
+        .xml()
+        .getOrCreateChild("transient_attributes")
+        .getOrCreateChild("instance_attributes")
+        .addPair("count", "fail-count-db#start_0", "INFINITY");
+    cluster
+        .cib
+        .findAll(each -> each.is("lrm_resource") && "db".equals(each.id()))
+        .forEach(Element::detach);
+
+    assertTrue(ok("status").contains("failed: db on n2 (fail count INFINITY)"), output);
   }
 }

@@ -14,6 +14,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.Cause;
@@ -29,6 +30,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.status.FailCounts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +40,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -363,8 +366,34 @@ public final class HealthVerdict {
       String reason = failure.xml().get("exit-reason", "");
       failures.add(reason.isEmpty() ? action : action + " (" + reason + ")");
     }
-    addFor(failures, ERROR, "failed", "Failed actions", "resource", "cleanup");
+    addFor(
+        failures.isEmpty() ? exceededFailCounts() : failures,
+        ERROR,
+        "failed",
+        "Failed actions",
+        "resource",
+        "cleanup");
     addFor(unknown.stale() ? List.of() : stopped, WARNING, "stopped", "Stopped unexpectedly");
+  }
+
+  /**
+   * Lists the fail counts that ban a node. They remain when a change of agent deletes the history.
+   */
+  private List<String> exceededFailCounts() {
+    Set<String> found = new TreeSet<>();
+    for (Node node : FailCounts.nodes(cluster)) {
+      for (Primitive primitive : cluster.primitives()) {
+        int count = FailCounts.recorded(primitive, node).count();
+        int threshold = primitive.config.migrationThreshold();
+        if (node.online() && threshold > 0 && count >= threshold) {
+          found.add(
+              "%s on %s (fail count %s)"
+                  .formatted(
+                      InstanceIds.stripInstanceNumber(primitive.id), node.name, Score.text(count)));
+        }
+      }
+    }
+    return List.copyOf(found);
   }
 
   private void addFor(
