@@ -134,15 +134,11 @@ public final class QuorumCounter {
     }
   }
 
-  /**
-   * Returns whether the given members have quorum, and records whether they include all established
-   * members.
-   */
-  public boolean quorate(Collection<String> present) {
+  /** Records whether the given members include all established members. */
+  public void recordPresence(Collection<String> present) {
     if (present.containsAll(established()) || sawAll(present)) {
       recordAllMembersSeen();
     }
-    return enough(present);
   }
 
   /** Returns whether two-node quorum applies, so that each member may have quorum alone. */

@@ -21,17 +21,17 @@ class QuorumCounterTest {
   @Test
   void requiresMajority() {
     QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
-    assertTrue(votes.quorate(List.of("a", "b", "c")));
-    assertFalse(votes.quorate(List.of("a", "b")));
-    assertFalse(votes.quorate(List.of("a", "b", "stranger")));
+    assertTrue(count(votes, List.of("a", "b", "c")));
+    assertFalse(count(votes, List.of("a", "b")));
+    assertFalse(count(votes, List.of("a", "b", "stranger")));
   }
 
   @Test
   void grantsQuorumToSingleMemberOfTwoNodeClusterOnceBothWereSeen() {
     QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
-    assertFalse(votes.quorate(List.of("a")), "one member has no quorum after a cold start");
-    assertTrue(votes.quorate(List.of("a", "b")));
-    assertTrue(votes.quorate(List.of("b")));
+    assertFalse(count(votes, List.of("a")), "one member has no quorum after a cold start");
+    assertTrue(count(votes, List.of("a", "b")));
+    assertTrue(count(votes, List.of("b")));
   }
 
   @Test
@@ -49,9 +49,14 @@ class QuorumCounterTest {
   @Test
   void grantsQuorumToHalfThatIncludesTieBreaker() {
     QuorumCounter votes = counter(new Settings(FOUR, false, false, true, null));
-    assertTrue(votes.quorate(List.of("a", "d")));
-    assertFalse(votes.quorate(List.of("c", "d")));
+    assertTrue(count(votes, List.of("a", "d")));
+    assertFalse(count(votes, List.of("c", "d")));
     QuorumCounter named = counter(new Settings(FOUR, false, false, true, "c"));
-    assertTrue(named.quorate(List.of("c", "d")));
+    assertTrue(count(named, List.of("c", "d")));
+  }
+
+  private static boolean count(QuorumCounter counter, List<String> present) {
+    counter.recordPresence(present);
+    return counter.enough(present);
   }
 }

@@ -394,6 +394,27 @@ class TwoNodesTest {
         cluster::describe);
   }
 
+  @Test
+  void thirdMemberThatLeadsWhileItGainsItsVoteEndsTheWaitForAll() {
+    ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+    ScriptedCluster.Machine c = cluster.machine("c");
+    cluster.fencingWorks(true);
+    cluster.machine("a").powerOff();
+    c.powerOff();
+    c.start();
+    cluster.run(30_000);
+    cluster.machine("a").start();
+    cluster.machine("b").start();
+    cluster.settle();
+    assertEquals("c", c.state().leader());
+
+    cluster.machine("b").powerOff();
+    cluster.run(30_000);
+
+    assertTrue(c.state().quorate(), cluster::describe);
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+  }
+
   /** Returns a cluster in which b was fenced, c has no vote, and further fencing fails. */
   private static ScriptedCluster withThirdMemberWhileSecondIsDown() {
     ScriptedCluster cluster = two(true);

@@ -85,14 +85,19 @@ public final class Quorum {
   }
 
   /**
-   * Like {@link #isQuorum}, but also remembers if all members are present, for {@code wait_for_all}
-   * and {@code two_node}.
+   * Remembers if all members are present, for {@code wait_for_all} and {@code two_node}. A leader
+   * calls this whenever its followers or the voters change.
    */
+  public void recordPresence(Collection<String> present) {
+    if (counter.canAttest(self.name()) && !view.isIsolated()) {
+      counter.recordPresence(present);
+    }
+  }
+
+  /** Like {@link #isQuorum}, but first calls {@link #recordPresence}. */
   public boolean count(Collection<String> present) {
-    boolean quorate =
-        counter.canAttest(self.name())
-            ? !view.isIsolated() && counter.quorate(present)
-            : isQuorum(present);
+    recordPresence(present);
+    boolean quorate = isQuorum(present);
     if (quorate && voters().before() == null) {
       checkQuorum(present);
     }

@@ -400,6 +400,7 @@ public final class Replication {
     Set<String> storedBy = Set.copyOf(progress.storedBy());
     use(new MemberDocument(0, term.number(), change.cib()));
     quorum.adopt(committed.document());
+    quorum.recordPresence(term.followers().names());
     records.handleCommit(storedBy);
     List<Event> events = new ArrayList<>();
     if (change.ticket != null) {
