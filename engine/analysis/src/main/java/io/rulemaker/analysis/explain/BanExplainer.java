@@ -103,8 +103,7 @@ record BanExplainer(Cluster cluster) {
         .formatted(
             failed.id,
             Score.text(failures.count()),
-            Score.text(
-                cluster.policyThresholds.getOrDefault(failed, failed.config.migrationThreshold())),
+            Score.text(cluster.migrationThreshold(failed)),
             details);
   }
 
