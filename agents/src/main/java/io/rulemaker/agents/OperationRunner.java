@@ -206,6 +206,12 @@ public final class OperationRunner {
       outbox.add(() -> locked(() -> whenDone.accept(action, withoutConnection(requested))));
       return;
     }
+    if (requested.is(Task.MIGRATE_TO)
+        && !requested.lacksDefinition()
+        && started.differsFromStart(requested)) {
+      migrateIfFound(action, whenDone);
+      return;
+    }
     boolean probesDefinition = requested.probes() && !requested.lacksDefinition();
     if (!(starts || probesDefinition) || !started.differsFromStart(requested)) {
       callAgent(action, started.effectiveRequest(requested), whenDone);
@@ -226,6 +232,24 @@ public final class OperationRunner {
             adoptIfActive(action, result, whenDone, () -> whenDone.accept(done, result));
           } else {
             whenDone.accept(starts ? action : done, result);
+          }
+        });
+  }
+
+  /**
+   * The target of a migration knows only the current definition, so that must find the instance.
+   */
+  private void migrateIfFound(
+      PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
+    launch(
+        withRequest(action, action.request().withTask("monitor")),
+        found -> {
+          if (found.showsActive()) {
+            callAgent(action, started.effectiveRequest(action.request()), whenDone);
+          } else {
+            String reason = "the changed agent or parameters do not find the running instance";
+            whenDone.accept(
+                action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
           }
         });
   }

@@ -77,7 +77,7 @@ class StartedResourcesTest {
     String what = request.agent().type() + " " + request.parameters().get("ip");
     switch (request.task()) {
       case "start" -> up.add(what);
-      case "stop" -> up.remove(what);
+      case "stop", "migrate_to" -> up.remove(what);
       case "monitor" -> {
         return up.contains(what) ? ExitCode.OK : ExitCode.NOT_RUNNING;
       }
@@ -110,6 +110,29 @@ class StartedResourcesTest {
     assertEquals(Set.of(), up);
     dispatch("start", ADDRESS, ip(2));
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
+  }
+
+  @Test
+  void doesNotMigrateInstanceThatTheCurrentParametersDoNotFind() {
+    dispatch("start", ADDRESS, ip(1));
+
+    OperationFinished migration = dispatch("migrate_to", ADDRESS, ip(2));
+
+    assertEquals(Set.of("IPaddr2 10.0.0.1"), up);
+    assertEquals(ExitCode.ERROR, migration.result().exitCode());
+    dispatch("stop", ADDRESS, ip(2));
+    assertEquals(Set.of(), up);
+  }
+
+  @Test
+  void migratesAfterChangeOfParameterThatDoesNotIdentifyTheInstance() {
+    dispatch("start", ADDRESS, ip(1));
+
+    OperationFinished migration =
+        dispatch("migrate_to", ADDRESS, Map.of("ip", "10.0.0.1", "arp_count", "2"));
+
+    assertEquals(Set.of(), up);
+    assertEquals(ExitCode.OK, migration.result().exitCode());
   }
 
   @Test
