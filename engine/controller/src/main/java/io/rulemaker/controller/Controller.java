@@ -325,6 +325,15 @@ public final class Controller {
     requestDecision(cause);
   }
 
+  /**
+   * Leaves the unfinished live migrations to the next decision, because the membership has changed.
+   */
+  void interruptMigrations() {
+    if (transition != null) {
+      transition.setCompletesMigrations(false);
+    }
+  }
+
   /** Requests a new decision, to be made once no action is in flight. */
   void requestDecision(String cause) {
     decisionDue = true;
@@ -391,6 +400,7 @@ public final class Controller {
     transition =
         new TransitionRun(
             ExtraOrderings.addTo(BlockedStarts.removeFrom(decision.graph())), settings.limits());
+    transition.setCompletesMigrations(true);
     cib.pruneSavedHistories();
     records =
         new OperationHistoryWriter(

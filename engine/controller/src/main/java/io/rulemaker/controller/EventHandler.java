@@ -122,6 +122,7 @@ final class EventHandler {
       controller.abortAndDecide(event.leader() + BECAME_LEADER);
     }
     if (quorumChanged) {
+      controller.interruptMigrations();
       // Shutting down a cluster must not fence its last nodes.
       boolean graceful = event.lost().isEmpty() && !event.left().isEmpty();
       cib.setQuorumPanic(!event.quorate() && !graceful);

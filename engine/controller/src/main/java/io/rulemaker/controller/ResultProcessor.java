@@ -192,6 +192,7 @@ final class ResultProcessor {
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
   void abandon(String node) {
+    controller.interruptMigrations();
     if (!controller.isInTransition()) {
       return;
     }

@@ -109,6 +109,20 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     return () -> cluster.after(0, () -> cluster.machine("a").ask(changeTo(configuration)));
   }
 
+  /** A change alone lets the migration complete. */
+  private Runnable changingWhileExecutorRestarts(String configuration) {
+    cluster.migrationMs = 3_000;
+    return () -> {
+      changing(configuration).run();
+      cluster.after(
+          0,
+          () -> {
+            cluster.machine("x").kill();
+            cluster.machine("x").start();
+          });
+    };
+  }
+
   /** Returns the tasks that a node has run for db. */
   private List<String> tasksOn(String node) {
     return cluster.performed.stream()
@@ -119,12 +133,30 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
   }
 
   @Test
+  void targetLearnsTheMigratedDefinitionDespiteAChange() {
+    start(migratableOn("a"));
+    String changed = migratableOn("c").replace("Dummy", "Dummy params state=other");
+
+    interruptMigration(migratableOn("c"), Task.MIGRATE_TO, changing(changed));
+
+    assertRunsOn("c");
+    assertEquals(List.of("monitor", "migrate_from", "stop", "start"), tasksOn("c"));
+    assertTrue(
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .noneMatch(
+                each -> each.is(Task.MIGRATE_FROM) && each.parameters().containsKey("state")));
+  }
+
+  @Test
   void targetOfInterruptedMigrationIsProbedAfterInstanceWasRemoved() {
     start(migratableOn("a") + NO_PROBES);
     String unique = DB + "clone dbs db meta globally-unique=true target-role=Stopped\n";
 
     interruptMigration(
-        migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changing(unique + NO_PROBES));
+        migratableOn("c") + NO_PROBES,
+        Task.MIGRATE_TO,
+        changingWhileExecutorRestarts(unique + NO_PROBES));
 
     assertTrue(cluster.performed.stream().noneMatch(each -> each.request().is(Task.MIGRATE_FROM)));
     assertRunsOn();
@@ -135,7 +167,10 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
   void resourceIsRecoveredOnceProbeShowsThatItHasNotArrived() {
     start(migratableOn("a") + NO_PROBES);
 
-    interruptMigration(migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changing(migratableOn("a")));
+    interruptMigration(
+        migratableOn("c") + NO_PROBES,
+        Task.MIGRATE_TO,
+        changingWhileExecutorRestarts(migratableOn("a")));
 
     assertEquals(List.of("start", "migrate_to", "stop", "start"), tasksOn("a"));
     assertRunsOn("a");

@@ -96,6 +96,9 @@ final class ScriptedCluster implements Watcher {
   /** The time that a node takes to decode a large message, in ms. */
   long decodingMs;
 
+  /** The duration of {@code migrate_to}, in ms. */
+  long migrationMs = 10;
+
   final VirtualCluster virtual;
 
   /** Supplies the fixed durations of this cluster. */
@@ -109,6 +112,7 @@ final class ScriptedCluster implements Watcher {
       return switch (task) {
         case "start" -> startMs;
         case "stop" -> stopMs;
+        case "migrate_to" -> migrationMs;
         default -> super.operationMs(task);
       };
     }

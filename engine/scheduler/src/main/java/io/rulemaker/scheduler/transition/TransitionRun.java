@@ -42,6 +42,9 @@ public final class TransitionRun {
     int unconfirmed;
     boolean blocked;
 
+    /** Whether this is a {@code migrate_from} whose {@code migrate_to} has succeeded. */
+    boolean completesMigration;
+
     Item(int position, Synapse synapse) {
       this.position = position;
       this.priority = synapse.priority();
@@ -78,6 +81,7 @@ public final class TransitionRun {
   private int done;
   private int abortPriority;
   private boolean aborted;
+  private boolean completesMigrations;
 
   /** Creates a run without starting any action. */
   public TransitionRun(TransitionGraph graph, ConcurrencyLimits limits) {
@@ -170,7 +174,8 @@ public final class TransitionRun {
         continue;
       }
       dequeue(node);
-      if (aborted && item.priority < abortPriority) {
+      boolean exempt = completesMigrations && item.completesMigration;
+      if (aborted && item.priority < abortPriority && !exempt) {
         continue; // The transition was aborted, so this action will never start.
       }
       if (limits.take(item.action)) {
@@ -275,6 +280,10 @@ public final class TransitionRun {
       unfinished.merge(finished.action.node(), -1, Integer::sum);
     }
     for (Item waiting : waitingFor.getOrDefault(finished.action.id(), List.of())) {
+      if (finished.action.is(Task.MIGRATE_TO) && waiting.action.is(Task.MIGRATE_FROM)) {
+        waiting.completesMigration |=
+            waiting.action.primitive().equals(finished.action.primitive());
+      }
       // Completion events and their notifications also run after a failure, so that clone instances
       // learn about it.
       if ((succeeded || waiting.priority >= Score.INFINITY) && --waiting.unconfirmed == 0) {
@@ -290,6 +299,15 @@ public final class TransitionRun {
   public void abort(int priority) {
     aborted = true;
     abortPriority = Math.max(abortPriority, priority);
+  }
+
+  /**
+   * Sets whether {@code migrate_from} follows a successful {@code migrate_to} even after an abort.
+   * The service is then usually on the target already, which learns its definition only from that
+   * action.
+   */
+  public void setCompletesMigrations(boolean completes) {
+    completesMigrations = completes;
   }
 
   /** Returns whether no action is in progress. Call after {@link #begin} returned no actions. */
