@@ -204,6 +204,13 @@ final class ServiceTruth implements Watcher {
             .anyMatch(member -> cluster.network().canOnlySend(node, member.name()));
   }
 
+  /** Records a live migration that the target has not confirmed yet. */
+  void serviceMoved(String instance, String source, String target) {
+    String resource = InstanceIds.stripInstanceNumber(instance);
+    set(resource, source, State.EITHER);
+    set(resource, target, State.EITHER);
+  }
+
   /** Records that a service has failed silently. */
   void serviceFailed(String node, String instance) {
     String resource = InstanceIds.stripInstanceNumber(instance);

@@ -118,6 +118,9 @@ public final class SimulationRun {
     this.operator = new SimulatedOperator(cluster, random.split());
     ServiceTruth truth = new ServiceTruth(cluster);
     cluster.watch(new UntrackedServices(cluster, truth));
+    if (seed % 4 != 0) {
+      cluster.watch(new PushMigrations(cluster, truth));
+    }
     RandomChoices observers = new RandomChoices(seed ^ OBSERVER_SALT);
     this.downtime =
         new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()), fencing);

@@ -210,6 +210,12 @@ public final class ActualState {
     services.put(new Key(node, resource), service);
   }
 
+  /** Moves a running service to another node. */
+  public void move(String resource, String source, String target) {
+    place(target, resource, services.remove(new Key(source, resource)));
+    starts.put(new Key(target, resource), starts.remove(new Key(source, resource)));
+  }
+
   private void remove(String node, String resource) {
     Key key = new Key(node, resource);
     services.remove(key);
