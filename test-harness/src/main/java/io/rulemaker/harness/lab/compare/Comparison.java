@@ -135,8 +135,7 @@ public final class Comparison {
   /** Returns the recorded runs of a benchmark; fails if they are from another kind of machine. */
   private static Optional<Series> recorded(
       Benchmark benchmark, PerformancePage page, Conditions conditions) throws LabException {
-    Optional<Series> series =
-        LabIo.get("read the results", page::results).of(benchmark).filter(Series::isCurrent);
+    Optional<Series> series = LabIo.get("read the results", page::results).of(benchmark);
     if (series.isPresent()) {
       conditions.requireSameMachine(series.get().conditions());
     }

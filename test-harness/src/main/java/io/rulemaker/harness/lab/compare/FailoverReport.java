@@ -16,11 +16,17 @@ record FailoverReport(Results results) {
   private static final String NOT_MEASURED = "not measured";
   private static final String NOT_SPLIT = "not split";
 
-  /** Returns a Markdown table for each case. */
+  /** Returns a Markdown table for each measured case. */
   String tables() {
-    return Stream.of(FailoverCase.values())
+    return measuredCases().stream()
         .map(failover -> "**" + failover.title + "**\n\n" + table(failover))
         .collect(Collectors.joining("\n"));
+  }
+
+  private List<FailoverCase> measuredCases() {
+    return Stream.of(FailoverCase.values())
+        .filter(failover -> results.hasAny(failover.benchmarks()))
+        .toList();
   }
 
   private Table table(FailoverCase failover) {
@@ -30,11 +36,7 @@ record FailoverReport(Results results) {
     columns(failover).forEach(metric -> header.add(metric.label));
     Table table = new Table(header);
     for (FailoverBenchmark benchmark : failover.benchmarks()) {
-      table.add(
-          results
-              .of(benchmark)
-              .map(series -> row(benchmark, series))
-              .orElse(List.of(benchmark.label(), NOT_MEASURED)));
+      results.of(benchmark).ifPresent(series -> table.add(row(benchmark, series)));
     }
     return table;
   }
@@ -46,15 +48,11 @@ record FailoverReport(Results results) {
         .toList();
   }
 
-  private static String label(FailoverBenchmark benchmark, Series series) {
-    return series.isCurrent() ? benchmark.label() : series.formerLabel();
-  }
-
   private List<String> row(FailoverBenchmark benchmark, Series series) {
     List<String> row = new ArrayList<>();
-    row.add(label(benchmark, series));
+    row.add(benchmark.label());
     row.add(series.headline(Metric.DOWNTIME_MS));
-    Optional<Series> tolerance = results.of(benchmark.tolerance()).filter(it -> series.isCurrent());
+    Optional<Series> tolerance = results.of(benchmark.tolerance());
     for (Metric metric : Metric.TOLERANCES) {
       row.add(tolerance.map(it -> it.headline(metric)).orElse(NOT_MEASURED));
     }
@@ -71,7 +69,7 @@ record FailoverReport(Results results) {
         new BarChart(
             Stream.concat(Metric.PHASES.stream().map(phase -> phase.label), Stream.of(NOT_SPLIT))
                 .toList());
-    for (FailoverCase failover : FailoverCase.values()) {
+    for (FailoverCase failover : measuredCases()) {
       List<Bar> bars = new ArrayList<>();
       for (FailoverBenchmark benchmark : failover.benchmarks()) {
         results.of(benchmark).ifPresent(series -> bars.add(bar(benchmark, series)));
@@ -91,6 +89,6 @@ record FailoverReport(Results results) {
       long known = shares.values().stream().mapToLong(Long::longValue).sum();
       shares.put(NOT_SPLIT, Math.max(0, downtime - known));
     }
-    return new Bar(label(benchmark, series), downtime, series.headline(Metric.DOWNTIME_MS), shares);
+    return new Bar(benchmark.label(), downtime, series.headline(Metric.DOWNTIME_MS), shares);
   }
 }

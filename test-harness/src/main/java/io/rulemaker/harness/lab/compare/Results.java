@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,5 +36,9 @@ record Results(SortedMap<String, Series> series) {
 
   Optional<Series> of(Benchmark benchmark) {
     return Optional.ofNullable(series.get(benchmark.id()));
+  }
+
+  boolean hasAny(List<? extends Benchmark> benchmarks) {
+    return benchmarks.stream().anyMatch(benchmark -> of(benchmark).isPresent());
   }
 }

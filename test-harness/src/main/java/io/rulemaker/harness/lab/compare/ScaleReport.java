@@ -17,9 +17,10 @@ record ScaleReport(Results results) {
               Metric.OPERATIONS.stream(), Stream.of(Metric.IDLE_CPU_PPM, Metric.IDLE_MEMORY_KIB))
           .toList();
 
-  /** Returns a Markdown table for each cluster size. */
+  /** Returns a Markdown table for each measured cluster size. */
   String tables() {
     return ScaleCase.ALL.stream()
+        .filter(size -> results.hasAny(size.benchmarks()))
         .map(size -> table(size).toString())
         .collect(Collectors.joining("\n"));
   }

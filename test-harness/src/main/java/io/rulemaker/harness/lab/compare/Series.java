@@ -1,32 +1,13 @@
 package io.rulemaker.harness.lab.compare;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rulemaker.harness.lab.cluster.DurationStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The repeated runs of one benchmark, and the conditions under which they were measured.
- *
- * @param formerLabel replaces the contender's label if the runs are of a build that detected
- *     failures differently; otherwise null. It is set by editing the results file.
- */
-record Series(
-    Conditions conditions,
-    List<Run> runs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String formerLabel) {
-  Series(Conditions conditions, List<Run> runs) {
-    this(conditions, runs, null);
-  }
-
-  /** Returns whether the runs can be combined with new measurements. */
-  @JsonIgnore
-  boolean isCurrent() {
-    return formerLabel == null;
-  }
+/** The repeated runs of one benchmark, and the conditions under which they were measured. */
+record Series(Conditions conditions, List<Run> runs) {
 
   /** Returns this series with later runs from the same machine. */
   Series followedBy(Series later) {

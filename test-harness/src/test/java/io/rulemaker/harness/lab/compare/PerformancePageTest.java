@@ -44,6 +44,20 @@ class PerformancePageTest {
   }
 
   @Test
+  void allResultsAreFromOneUnmodifiedCommit() throws IOException {
+    List<String> commits =
+        new PerformancePage(Path.of(".."))
+            .results().series().values().stream()
+                .map(series -> series.conditions().commit())
+                .distinct()
+                .toList();
+
+    assertTrue(
+        String.join(" ", commits).matches("[0-9a-f]+"),
+        "Measure again or delete the results of all but one commit: " + commits);
+  }
+
+  @Test
   void pageHasAtMost1500WordsBesideItsGeneratedTables() throws IOException {
     String text =
         Files.readString(Path.of("../docs/design/performance.md"))
@@ -69,18 +83,16 @@ class PerformancePageTest {
   }
 
   @Test
-  void showsTolerancesOnlyBesideFailoversOfTheSameBuildAndKindOfCluster() throws IOException {
+  void showsTolerancesOnlyBesideFailoversOfTheSameKindOfCluster() throws IOException {
     PerformancePage page = emptyPage();
     Run tolerances = new Run(Map.of(Metric.PAUSE_MS, 800L, Metric.BLACKOUT_MS, 700L));
-    List<Run> earlier = series(QUIET, Metric.DOWNTIME_MS, 900).runs();
+
     page.save("tolerance/fenced-leader/rulemaker-tuned", new Series(QUIET, List.of(tolerances)));
     page.save("failover/follower/rulemaker-tuned", series(QUIET, Metric.DOWNTIME_MS, 1_200));
     page.save("failover/witness-leader/rulemaker-tuned", series(QUIET, Metric.DOWNTIME_MS, 9_000));
-    page.save("failover/leader/rulemaker-tuned", new Series(QUIET, earlier, "Earlier, 1 s"));
 
     assertPageContains("| Rulemaker, tuned to 1 s | 1200 ms | 800 ms | 700 ms |");
     assertPageContains("| Rulemaker, tuned to 1 s | 9000 ms | " + NO_TOLERANCES);
-    assertPageContains("| Earlier, 1 s | 900 ms | " + NO_TOLERANCES);
   }
 
   @Test
