@@ -1,9 +1,8 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.DecisionTime;
-import io.rulemaker.rules.fact.LastStart;
-import io.rulemaker.rules.fact.NodeUptime;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,9 +19,11 @@ import java.util.stream.Collectors;
  */
 public record TimeDependence(
     List<Class<? extends Record>> eventTypes, int resolutionSeconds, boolean inOverrides) {
-  /** The facts whose values change with the clock. */
+  /** The facts that change with the clock: the time itself, and every age in {@code seconds}. */
   static final List<Class<? extends Record>> CLOCK_FACTS =
-      List.of(DecisionTime.class, NodeUptime.class, LastStart.class);
+      Vocabulary.FACTS.stream()
+          .filter(type -> type == DecisionTime.class || Vocabulary.hasField(type, "seconds"))
+          .toList();
 
   /** The offsets of all time zones are multiples of a quarter of an hour. */
   private static final int HOUR_BOUNDARY_SECONDS = 900;

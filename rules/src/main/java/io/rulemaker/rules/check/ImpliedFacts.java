@@ -1,7 +1,6 @@
 package io.rulemaker.rules.check;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -57,9 +56,7 @@ public final class ImpliedFacts {
   }
 
   private static boolean hasField(String type, String field) {
-    return Vocabulary.ofBuiltInRules(type).stream()
-        .flatMap(record -> Arrays.stream(record.getRecordComponents()))
-        .anyMatch(component -> component.getName().equals(field));
+    return Vocabulary.ofBuiltInRules(type).filter(it -> Vocabulary.hasField(it, field)).isPresent();
   }
 
   private static boolean selectsByName(String constraint) {

@@ -7,15 +7,8 @@ import io.rulemaker.rules.demand.FencingHold;
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
-import io.rulemaker.rules.event.NodeFenced;
-import io.rulemaker.rules.event.NodeJoined;
-import io.rulemaker.rules.event.NodeLeft;
-import io.rulemaker.rules.event.NodeLost;
-import io.rulemaker.rules.event.OperationFailed;
+import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.event.ResourceMoved;
-import io.rulemaker.rules.event.ResourcePromoted;
-import io.rulemaker.rules.event.ResourceStarted;
-import io.rulemaker.rules.event.ResourceStopped;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -58,36 +51,30 @@ import java.util.stream.Stream;
 public final class Vocabulary {
   /** The facts that policies match. */
   public static final List<Class<? extends Record>> FACTS =
-      List.of(
-          ClusterNode.class,
-          NodeAttribute.class,
-          NodeCapacity.class,
-          ConfiguredResource.class,
-          ResourceMeta.class,
-          ResourceParameter.class,
-          ResourceUtilization.class,
-          Running.class,
-          FailCount.class,
-          LocationConstraint.class,
-          ColocationConstraint.class,
-          TicketConstraint.class,
-          NodeHealth.class,
-          LastStart.class,
-          LastPromotion.class,
-          NodeUptime.class,
-          ClusterOption.class,
-          TicketState.class,
-          Quorum.class,
-          DecisionTime.class,
-          NodeJoined.class,
-          NodeLeft.class,
-          NodeLost.class,
-          NodeFenced.class,
-          OperationFailed.class,
-          ResourceStarted.class,
-          ResourceStopped.class,
-          ResourcePromoted.class,
-          ResourceMoved.class);
+      Stream.concat(
+              Stream.of(
+                  ClusterNode.class,
+                  NodeAttribute.class,
+                  NodeCapacity.class,
+                  ConfiguredResource.class,
+                  ResourceMeta.class,
+                  ResourceParameter.class,
+                  ResourceUtilization.class,
+                  Running.class,
+                  FailCount.class,
+                  LocationConstraint.class,
+                  ColocationConstraint.class,
+                  TicketConstraint.class,
+                  NodeHealth.class,
+                  LastStart.class,
+                  LastPromotion.class,
+                  NodeUptime.class,
+                  ClusterOption.class,
+                  TicketState.class,
+                  Quorum.class,
+                  DecisionTime.class),
+              ClusterEvent.TYPES.stream())
+          .toList();
 
   /** The facts that only overrides of built-in rules receive, in addition to {@link #FACTS}. */
   public static final List<Class<? extends Record>> OVERRIDE_FACTS = List.of(Subject.class);
@@ -197,6 +184,11 @@ public final class Vocabulary {
             .<Class<?>>map(RecordComponent::getType)
             .filter(Class::isEnum);
     return Stream.concat(types(), enums).map(Class::getSimpleName).distinct().toList();
+  }
+
+  /** Returns whether a record has a component with this name. */
+  public static boolean hasField(Class<? extends Record> type, String name) {
+    return Stream.of(type.getRecordComponents()).anyMatch(field -> field.getName().equals(name));
   }
 
   /** Returns the kind of name that a field holds: {@code node}, {@code resource} or null. */
