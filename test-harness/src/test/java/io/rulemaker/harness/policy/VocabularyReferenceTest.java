@@ -2,6 +2,7 @@ package io.rulemaker.harness.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.check.Questions;
@@ -28,8 +29,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/reference/vocabulary.md} matches the vocabulary records. {@code
- * -Drulemaker.docs.rewrite=true} regenerates the page from their signatures and Javadoc.
+ * Checks that {@code docs/reference/vocabulary.md} and the schema of policy tests match the
+ * vocabulary records. {@code -Drulemaker.docs.rewrite=true} regenerates both from the signatures
+ * and Javadoc.
  */
 class VocabularyReferenceTest {
   private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");
@@ -41,10 +43,18 @@ class VocabularyReferenceTest {
   @Test
   void referenceMatchesRecordDefinitions() throws IOException {
     String reference = reference();
+    assertGenerated(REFERENCE, reference);
+    assertGenerated(
+        Path.of("../scenarios/policy-test.schema.json"), PolicyTestSchema.of(reference));
+  }
+
+  private static void assertGenerated(Path file, String expected) throws IOException {
     if (Boolean.getBoolean("rulemaker.docs.rewrite")) {
-      Files.writeString(REFERENCE, reference);
+      Files.writeString(file, expected);
     }
-    assertEquals(reference, Files.readString(REFERENCE));
+    assertTrue(
+        expected.equals(Files.readString(file)),
+        file + " is out of date. Run this test with -Drulemaker.docs.rewrite=true.");
   }
 
   @Test
