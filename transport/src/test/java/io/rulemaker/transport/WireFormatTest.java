@@ -430,10 +430,14 @@ class WireFormatTest {
 
   @Test
   void roundTripTestsCoverEveryMessageType() {
-    TreeSet<String> tested = new TreeSet<>();
+    Set<String> untested = new TreeSet<>(WireFormat.TYPES.keySet());
     Stream.concat(messages(), withDocuments())
-        .forEach(message -> tested.add(message.getClass().getSimpleName()));
-    assertEquals(new TreeSet<>(WireFormat.TYPES.keySet()), tested);
+        .forEach(message -> untested.remove(message.getClass().getSimpleName()));
+
+    assertEquals(
+        Set.of(),
+        untested,
+        "Add a sample to messages(), or to withDocuments() if it contains XML.");
   }
 
   /** Compares trees, because the order of the keys of a map differs between runs. */

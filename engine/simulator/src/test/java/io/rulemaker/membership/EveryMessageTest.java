@@ -85,9 +85,8 @@ class EveryMessageTest {
   void protocolReferenceListsEveryMessage() throws IOException {
     String document = Files.readString(Path.of("../../docs/design/protocol.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
-      if (type != MemberMessage.class) {
-        assertTrue(document.contains("`" + type.getSimpleName() + "`"), type.getSimpleName());
-      }
+      String name = "`" + type.getSimpleName() + "`";
+      assertTrue(document.contains(name), "Add " + name + " to docs/design/protocol.md.");
     }
   }
 }

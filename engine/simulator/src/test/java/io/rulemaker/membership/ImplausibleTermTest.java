@@ -76,11 +76,13 @@ class ImplausibleTermTest {
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     cluster.machines.values().stream().filter(each -> !each.up()).forEach(each -> each.start());
     cluster.settle();
-    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+
     cluster.machines.forEach(
         (name, machine) ->
             assertTrue(
                 machine.disk().promised() < maxTerm,
-                name + " promised " + machine.disk().promised()));
+                name
+                    + " adopted an implausible term. Does TermFilter.highestTermIn cover every message?"));
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 }
