@@ -27,7 +27,10 @@ use_class_archive() {
   fi
   if [ ! -f "$archive" ] && [ ! -e "$archive.none" ]; then
     [ ! -t 2 ] || echo "rulemaker: creating a class archive on first use, to start faster" >&2
-    create_class_archive > /dev/null 2>&1 < /dev/null || : 2> /dev/null > "$archive.none" || true
+    create_class_archive > /dev/null 2>&1 < /dev/null || {
+      [ $? != 130 ] || exit 130 # Ctrl-C
+      : 2> /dev/null > "$archive.none" || true
+    }
   fi
   if [ -f "$archive" ]; then
     options+=(-XX:SharedArchiveFile="$archive")
@@ -35,21 +38,23 @@ use_class_archive() {
   fi
 }
 
-create_class_archive() {
-  local part=$archive.$$ warm_up=(warm-up)
+create_class_archive() (
+  part=$archive.$$ warm_up=(warm-up)
+  trap 'rm -f "$part"{,.jar,.loaded,.list}' EXIT
+  umask go-w # The archive contains code, which root may run.
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
   mkdir -p "$state" && rm -f "$state/$kind"-*.jsa{,-ecj} || return 1
   if [ -n "$ecj" ]; then
     install -m 644 "$ecj" "$part.jar" || return 1
     warm_up+=(--offline --unsign "$part.jar")
   fi
   "$java" "@$launcher_files"/{common,short,quiet}.options -Xshare:off -XX:DumpLoadedClassList="$part.loaded" \
-    -cp "$classpath" io.rulemaker.cli.Main "${warm_up[@]}"
+    -cp "$classpath" io.rulemaker.cli.Main "${warm_up[@]}" || [ $? != 130 ] || return 130
   # The archive records the time of each jar, so concurrent calls must create equal copies.
   [ -z "$ecj" ] || { touch -r "$ecj" "$part.jar" && mv -f "$part.jar" "$archive-ecj"; }
   # picocli's classes target an old Java version, and are archived only if no lambda links them.
   grep -v '^@lambda-proxy.*picocli' "$part.loaded" > "$part.list"
   "$java" "@$launcher_files/common.options" -Xshare:dump -XX:TieredStopAtLevel=1 \
-    -XX:SharedClassListFile="$part.list" -XX:SharedArchiveFile="$part" -cp "$archived_classpath"
-  rm -f "$part.loaded" "$part.list"
-  [ -s "$part" ] && mv -f "$part" "$archive"
-}
+    -XX:SharedClassListFile="$part.list" -XX:SharedArchiveFile="$part" -cp "$archived_classpath" \
+    && [ -s "$part" ] && mv -f "$part" "$archive"
+)

@@ -21,6 +21,16 @@ fail() {
   exit 70
 }
 
+[[ $launcher_files != *:* ]] || fail "Java cannot load classes from '${self%/*}': move it to a path without a colon"
+
+# Java uses ASCII for arguments and file names in the C locale, and if any locale variable names a
+# locale that is not installed, for which "locale" prints an error.
+replace_ascii_locale() {
+  [ "${LC_ALL:-}" = C.UTF-8 ] || case $(locale charmap 2>&1) in
+    ANSI* | *ASCII | *" "*) export LC_ALL=C.UTF-8 2> /dev/null ;;
+  esac
+}
+
 require_readable() {
   local jar
   for jar; do
@@ -61,10 +71,13 @@ start_jvm() {
     options+=(-Drulemaker.open-files="$(ulimit -Sn)")
     # Return the memory that the JIT compiler has freed to the system. This needs JDK 17.0.9.
     if "$java" $trim -version > /dev/null 2>&1; then options+=("$trim"); fi
-  fi
-  # Java 18 and later encode the parameters of agents as the locale specifies, by default in ASCII.
-  if [[ $files == node* || -z ${LC_CTYPE:-}${LANG:-} ]]; then
+    # Java 18 and later encode the parameters of agents as the locale specifies.
     export LC_ALL=${LC_ALL:-C.UTF-8} 2> /dev/null
+  fi
+  replace_ascii_locale
+  # The JVM refuses to start with two garbage collectors.
+  if [[ "${RULEMAKER_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" =~ [+]Use(G1|Parallel|Z|Shenandoah)GC ]]; then
+    options+=(-XX:-UseSerialGC)
   fi
 
   require_readable "${jars[@]}"
@@ -74,6 +87,7 @@ start_jvm() {
 
   [ ! /usr/bin/rulemaker -ef "$self" ] || self=rulemaker # the name to print in hints
   export RULEMAKER_LAUNCHER=$self
+  set -o noglob
   # shellcheck disable=SC2086  # several options may be given
   exec "$java" "${options[@]}" ${RULEMAKER_JAVA_OPTS:-} -cp "$classpath$unarchived_classpath" "$main" "$@"
 }

@@ -2,6 +2,7 @@ package io.rulemaker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,12 +98,109 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"./rulemaker verify", "LANG=C ./rulemaker node run"})
+  @ValueSource(
+      strings = {
+        "./rulemaker verify",
+        "LANG=C ./rulemaker node run",
+        "LC_ALL=C ./rulemaker node run"
+      })
   void passesNonAsciiParametersToAgentsWithoutLocale(String line) throws IOException {
     Path classes = Path.of("target/test-classes").toAbsolutePath();
     installWithRealJvm("-cp '" + classes + "' '" + AgentCaller.class.getName() + "'");
 
     assertEquals(new ChildCommand(0, "délai\n"), shell(line));
+  }
+
+  /** SSH forwards locales that the host may lack. Java then ignores all locale variables. */
+  @ParameterizedTest
+  @ValueSource(strings = {"LANG=C", "LC_ALL=POSIX", "LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx"})
+  void decodesArgumentsAsUtf8WithoutUsableLocale(String locale) throws IOException {
+    installWithRealJvm("-XshowSettings:properties --version");
+
+    String output = shell(locale + " ./rulemaker verify").output();
+
+    assertTrue(output.contains("sun.jnu.encoding = UTF-8"), output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RULEMAKER_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+  void usesGarbageCollectorOfUser(String variable) throws IOException {
+    installWithRealJvm("-Xlog:gc --version");
+
+    String output = shell(variable + "=-XX:+UseG1GC ./rulemaker verify").output();
+
+    assertTrue(output.contains("Using G1"), output);
+  }
+
+  @Test
+  void doesNotExpandWildcardsInJvmOptions() throws IOException {
+    Launchers.install(home, ARCHIVING_JVM);
+
+    String output = shell("touch ./-Da=b; RULEMAKER_JAVA_OPTS='-Da=*' ./rulemaker verify").output();
+
+    assertTrue(output.contains(" -Da=* "), output);
+  }
+
+  @Test
+  void otherUsersCannotReplaceClassArchive() throws IOException {
+    Launchers.install(home, ARCHIVING_JVM);
+    shell("umask 0; ./rulemaker verify");
+
+    assertEquals(new ChildCommand(0, ""), shell("find .rulemaker -perm -002"));
+  }
+
+  @Test
+  void keepsNoClassArchiveAfterInterruptedWarmUp() throws IOException {
+    Launchers.install(home, "case $* in *warm-up*) exit 130 ;; esac\n" + ARCHIVING_JVM);
+
+    assertEquals(new ChildCommand(130, ""), shell("./rulemaker replay"));
+    assertEquals(new ChildCommand(0, ""), shell("ls .rulemaker"));
+  }
+
+  @Test
+  void namesInvalidJavaHome() throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+
+    String output = shell("JAVA_HOME=/nonexistent ./rulemaker verify").output();
+
+    assertTrue(output.contains("in JAVA_HOME=/nonexistent"), output);
+  }
+
+  @Test
+  void rejectsDirectoryThatSplitsTheClassPath() throws IOException {
+    Launchers.install(home.resolve("a:b"), ARCHIVING_JVM);
+
+    ChildCommand result = shell("a:b/rulemaker verify");
+
+    assertTrue(result.output().contains("without a colon"), result.output());
+    assertEquals(70, result.exitCode());
+  }
+
+  @Test
+  void buildsCheckoutThatWasCopiedFromLongerPath() throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+    Files.writeString(home.resolve("cli/dist/target/classpath"), "/backup" + home + "/lib/a.jar");
+
+    String output = shell("mvn() { false; }; export -f mvn; ./rulemaker verify").output();
+
+    assertTrue(output.contains("building on first use"), output);
+  }
+
+  @Test
+  void warnsBeforeSimulatingOutdatedBuild() throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+    shell(
+        """
+        mkdir -p test-harness/{target,fixtures/target} engine/cib/src/main/java
+        touch test-harness/{target/rulemaker-test-harness,fixtures/target/rulemaker-fixtures}-.jar
+        touch -t 200001010000 engine/cib/src/main/java/A.java
+        """);
+    assertFalse(shell("./rulemaker try faults").output().contains("has changed"));
+
+    String output =
+        shell("touch -t 209901010000 engine/*/src/main/java/*; ./rulemaker try faults").output();
+
+    assertTrue(output.contains("A.java has changed since the last build"), output);
   }
 
   /** Installs a JVM that runs the given arguments with the argument files of the launcher. */
@@ -113,7 +211,7 @@ class LauncherTest {
         case $* in *-Xshare:* | *-version) exit 1 ;; esac
         for word; do
           shift
-          case $word in @*) set -- "$@" "$word" ;; esac
+          case $word in @* | -XX:?Use*GC) set -- "$@" "$word" ;; esac
         done
         exec '%s/bin/java' "$@" %s
         """
