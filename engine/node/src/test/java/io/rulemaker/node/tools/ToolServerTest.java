@@ -86,6 +86,19 @@ class ToolServerTest {
   }
 
   @Test
+  void passesArgumentsUnchangedIfPerlDecodesThem() throws Exception {
+    start(
+        ToolServer.CALL_TIMEOUT,
+        (user, words, process) -> {
+          process.print(words.get(1));
+          return 0;
+        });
+
+    assertEquals(
+        new Result(0, "é", ""), run("PERL_UNICODE=SDA cibadmin \"$(printf '\\303\\251')\""));
+  }
+
+  @Test
   void clientReadsAndWritesFilesInItsOwnDirectory() throws Exception {
     byte[] content = new byte[1 << 20];
     new Random(1).nextBytes(content);
