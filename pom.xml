@@ -167,7 +167,7 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>33.7.2-jre</version>
-        <!-- Only the address parser is used, which needs none of its dependencies. -->
+        <!-- Only basic utilities are used, which need none of its dependencies. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>

@@ -1,7 +1,9 @@
 package io.rulemaker.agents;
 
+import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationRequest;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -106,5 +108,19 @@ public final class AgentEnvironment {
     if (name.indexOf('=') < 0 && name.indexOf('\0') < 0 && value.indexOf('\0') < 0) {
       environment.put(name, value);
     }
+  }
+
+  /**
+   * Passes the identity of an action to its agent: {@code OCF_RESKEY_CRM_meta_term} is the leader's
+   * term, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its transition
+   * (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a new
+   * action.
+   */
+  public static OperationRequest withActionIdentity(PerformOperation action) {
+    OperationRequest request = action.request();
+    Map<String, String> meta = new HashMap<>(request.meta());
+    meta.put("term", String.valueOf(action.term()));
+    meta.put("transition_key", action.key().toString());
+    return request.with(request.agent(), request.parameters(), meta);
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.agents;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
-import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentRunner;
@@ -32,8 +31,7 @@ record OcfRunner(AgentSettings settings, ProcessRunner processes, SecretStore st
     // Tolerate a missing secret here: a failed stop or probe could get the node fenced, and these
     // operations rarely need the secret.
     if (secrets.problem().isPresent() && !request.is(Task.STOP) && !request.probes()) {
-      whenDone.accept(
-          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, secrets.problem().get()));
+      whenDone.accept(OperationResult.error(secrets.problem().get()));
       return;
     }
     List<String> command = List.of(script.toString(), request.task());

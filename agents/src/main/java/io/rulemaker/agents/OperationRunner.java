@@ -49,12 +49,6 @@ public final class OperationRunner {
   private long newestTerm;
   private String refusal;
 
-  /** Creates a runner that does not persist which resources it started. */
-  public OperationRunner(
-      AgentRunner agents, TaskTimer timers, Consumer<OperationFinished> reports) {
-    this(agents, StartedResourceStore.NONE, PerformOperation::request, timers, reports);
-  }
-
   /** Creates a runner that calls agents on the thread that made them due. */
   public OperationRunner(
       AgentRunner agents,
@@ -70,7 +64,7 @@ public final class OperationRunner {
    *
    * @param store persists the start parameters of resources across service restarts
    * @param call transforms the request passed to the agent, for example {@link
-   *     ActionIdentityVariables}; reports contain the original request
+   *     AgentEnvironment#withActionIdentity}; reports contain the original request
    * @param launcher calls the agents, which reads files and so must not block the member thread
    * @param reports receives results; a recurring operation is reported when its result changes
    */
@@ -133,8 +127,8 @@ public final class OperationRunner {
       refuse(action, refusal);
       return;
     }
-    ResourceQueue queue = queue(action.request().resource());
     OperationRequest request = action.request();
+    ResourceQueue queue = queues.computeIfAbsent(request.resource(), id -> new ResourceQueue(this));
     switch (request.type()) {
       case CANCEL -> {
         String task = request.meta().getOrDefault("operation", "monitor");
@@ -148,10 +142,6 @@ public final class OperationRunner {
       default -> queue.add(action);
     }
     discardQueueIfIdle(request.resource());
-  }
-
-  private ResourceQueue queue(String resource) {
-    return queues.computeIfAbsent(resource, id -> new ResourceQueue(this));
   }
 
   /** Keeps the queues of deleted resources from accumulating. */
@@ -276,8 +266,7 @@ public final class OperationRunner {
   /** Answers an operation on the connection to a guest node, which can never be started. */
   private static OperationResult withoutConnection(OperationRequest request) {
     return request.type().isActivating()
-        ? OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.ERROR, "guest nodes are not supported")
+        ? OperationResult.error("guest nodes are not supported")
         : OperationResult.done(request.is(Task.MONITOR) ? ExitCode.NOT_RUNNING : ExitCode.OK);
   }
 
@@ -290,8 +279,7 @@ public final class OperationRunner {
       started.recordBegin(request);
     } catch (IOException e) {
       String reason = "cannot record the resource in the runtime directory: " + e.getMessage();
-      OperationResult failed =
-          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
+      OperationResult failed = OperationResult.error(reason);
       outbox.add(() -> locked(() -> finish(performed, failed, whenDone)));
       return;
     }
@@ -344,7 +332,7 @@ public final class OperationRunner {
                 action.node(),
                 e);
             String reason = "internal error: " + e.getMessage();
-            answer.accept(OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
+            answer.accept(OperationResult.error(reason));
           }
         };
     outbox.add(() -> launcher.execute(launch));

@@ -56,9 +56,7 @@ final class ProcessOutcomeMapper {
       case NOT_STARTED ->
           PERMANENT_ERRORS.stream().anyMatch(outcome.errors()::contains)
               ? notInstalled(displayable("the agent cannot be run: " + outcome.errors()))
-              : OperationResult.failed(
-                  ExitCode.ERROR,
-                  ExecutionStatus.ERROR,
+              : OperationResult.error(
                   displayable("the agent could not be run: " + outcome.errors()));
     };
   }

@@ -3,6 +3,7 @@ package io.rulemaker.agents;
 import io.rulemaker.controller.port.HeldResource;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Persists the record of what this node may be running across service restarts. The store is empty
@@ -10,20 +11,6 @@ import java.util.List;
  * so they must not block on disk I/O.
  */
 public interface StartedResourceStore {
-  /** A store that persists nothing. */
-  StartedResourceStore NONE =
-      new StartedResourceStore() {
-        @Override
-        public List<HeldResource> load() {
-          return List.of();
-        }
-
-        @Override
-        public void keep(HeldResource started) {}
-
-        @Override
-        public void forget(String resource) {}
-      };
 
   /** Returns the entries that earlier processes stored. It is called before any change. */
   List<HeldResource> load();
@@ -33,4 +20,22 @@ public interface StartedResourceStore {
 
   /** Removes the entry of a resource that was stopped, and logs any error. */
   void forget(String resource);
+
+  /** A store that keeps its entries in a map, by resource. */
+  record InMemory(Map<String, HeldResource> entries) implements StartedResourceStore {
+    @Override
+    public List<HeldResource> load() {
+      return List.copyOf(entries.values());
+    }
+
+    @Override
+    public void keep(HeldResource started) {
+      entries.put(started.hold().resource(), started);
+    }
+
+    @Override
+    public void forget(String resource) {
+      entries.remove(resource);
+    }
+  }
 }

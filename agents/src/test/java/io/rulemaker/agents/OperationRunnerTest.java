@@ -14,6 +14,7 @@ import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fixtures.RetainedSize;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -36,6 +37,8 @@ class OperationRunnerTest {
             called.add(request.key());
             pending.add(whenDone);
           },
+          new StartedResourceStore.InMemory(new HashMap<>()),
+          PerformOperation::request,
           this::later,
           reports::add);
 
@@ -80,8 +83,8 @@ class OperationRunnerTest {
               seen.add(request);
               whenDone.accept(OperationResult.done(0));
             },
-            StartedResourceStore.NONE,
-            ActionIdentityVariables::marked,
+            new StartedResourceStore.InMemory(new HashMap<>()),
+            AgentEnvironment::withActionIdentity,
             this::later,
             reports::add);
     OperationRequest request =
@@ -100,7 +103,7 @@ class OperationRunnerTest {
             (request, whenDone) -> {
               throw new IllegalStateException("no such thing");
             },
-            StartedResourceStore.NONE,
+            new StartedResourceStore.InMemory(new HashMap<>()),
             PerformOperation::request,
             this::later,
             reports::add);

@@ -86,7 +86,7 @@ public final class DeviceRunner implements AgentRunner {
   }
 
   private static FenceDevice device(OperationRequest request) {
-    return FenceDevice.of(
+    return new FenceDevice(
         InstanceIds.stripInstanceNumber(request.resource()),
         request.agent().type(),
         request.parameters());
@@ -114,8 +114,7 @@ public final class DeviceRunner implements AgentRunner {
             result ->
                 result.succeeded()
                     ? OperationResult.done(ExitCode.OK)
-                    : OperationResult.failed(
-                        ExitCode.ERROR, ExecutionStatus.ERROR, result.reason()))
+                    : OperationResult.error(result.reason()))
         .thenAccept(answer::complete);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.fencing;
 
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.fence.HostMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,15 @@ public final class FenceDevice {
     NONE
   }
 
-  private FenceDevice(String id, String agent, Map<String, String> configured) {
+  /**
+   * Creates a device from its parameters.
+   *
+   * @param agent the agent name, such as {@code fence_ipmilan}
+   * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
+   * @throws IllegalArgumentException with a user-facing message if the host map or the list of
+   *     delays is malformed
+   */
+  public FenceDevice(String id, String agent, Map<String, String> configured) {
 
     this.id = id;
     this.agent = agent;
@@ -65,18 +74,6 @@ public final class FenceDevice {
       throw new IllegalArgumentException(
           "Invalid pcmk_delay_base '" + text + "': expected DELAY or NODE:DELAY;NODE2:DELAY2", e);
     }
-  }
-
-  /**
-   * Creates a device from its parameters.
-   *
-   * @param agent the agent name, such as {@code fence_ipmilan}
-   * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
-   * @throws IllegalArgumentException with a user-facing message if the host map or the list of
-   *     delays is malformed
-   */
-  public static FenceDevice of(String id, String agent, Map<String, String> configured) {
-    return new FenceDevice(id, agent, configured);
   }
 
   public String id() {
@@ -165,12 +162,13 @@ public final class FenceDevice {
 
   /** Returns the maximum number of attempts for an action, all within a single timeout. */
   public int tries(String action) {
-    return Math.max(1, number("pcmk_" + action + "_retries", DEFAULT_ATTEMPTS));
+    return Math.max(
+        1, Integers.exact(settings.get("pcmk_" + action + "_retries"), DEFAULT_ATTEMPTS));
   }
 
   /** Returns the maximum number of concurrent actions; -1 for no limit. */
   public int actionLimit() {
-    return number("pcmk_action_limit", 1);
+    return Integers.exact(settings.get("pcmk_action_limit"), 1);
   }
 
   /**
@@ -197,14 +195,6 @@ public final class FenceDevice {
       text = lookUp(delays, target).map(values -> values.get(0)).orElse("0");
     }
     return Durations.interval(text).orElse(0);
-  }
-
-  private int number(String setting, int absent) {
-    try {
-      return Integer.parseInt(settings.getOrDefault(setting, "").trim());
-    } catch (NumberFormatException e) {
-      return absent;
-    }
   }
 
   @Override

@@ -65,7 +65,7 @@ public record FencingConfiguration(
         if (DeviceResources.providesUnfencing(resource)) {
           parameters.put("provides", "unfencing");
         }
-        FenceDevice device = FenceDevice.of(id, resource.config.agent().type(), parameters);
+        FenceDevice device = new FenceDevice(id, resource.config.agent().type(), parameters);
         if (!bans.isBanned(resource, node)) {
           usable.add(device);
         } else if (!DeviceResources.users(cluster, bans, resource).isEmpty()) {

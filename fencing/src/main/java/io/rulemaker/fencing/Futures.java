@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,17 +14,10 @@ final class Futures {
   /** Returns the items that pass a test, in their original order. All tests run concurrently. */
   static <T> CompletableFuture<List<T>> filter(
       List<T> items, Function<T, CompletableFuture<Boolean>> test) {
-    CompletableFuture<List<T>> passed = CompletableFuture.completedFuture(new ArrayList<>());
+    CompletableFuture<List<T>> passed = completedFuture(new ArrayList<>());
     for (T item : items) {
       passed =
-          passed.thenCombine(
-              test.apply(item),
-              (list, passes) -> {
-                if (passes) {
-                  list.add(item);
-                }
-                return list;
-              });
+          passed.thenCombine(test.apply(item), (all, passes) -> passes ? append(all, item) : all);
     }
     return passed;
   }
@@ -30,18 +25,16 @@ final class Futures {
   /** Runs a step for each item sequentially and returns the results in the same order. */
   static <T, R> CompletableFuture<List<R>> inSequence(
       List<T> items, Function<T, CompletableFuture<R>> step) {
-    CompletableFuture<List<R>> results = CompletableFuture.completedFuture(new ArrayList<>());
+    CompletableFuture<List<R>> results = completedFuture(new ArrayList<>());
     for (T item : items) {
       results =
-          results.thenCompose(
-              list ->
-                  step.apply(item)
-                      .thenApply(
-                          result -> {
-                            list.add(result);
-                            return list;
-                          }));
+          results.thenCompose(list -> step.apply(item).thenApply(result -> append(list, result)));
     }
     return results;
+  }
+
+  private static <T> List<T> append(List<T> list, T item) {
+    list.add(item);
+    return list;
   }
 }

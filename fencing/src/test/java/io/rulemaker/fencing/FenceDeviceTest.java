@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the interpretation of fence device parameters. */
 class FenceDeviceTest {
   private static FenceDevice device(Map<String, String> parameters) {
-    return FenceDevice.of("f1", "fence_test", parameters);
+    return new FenceDevice("f1", "fence_test", parameters);
   }
 
   @Test

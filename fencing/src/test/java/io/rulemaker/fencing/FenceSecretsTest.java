@@ -32,7 +32,7 @@ class FenceSecretsTest implements AgentHost {
 
   private DeviceActions.Result monitor(SecretStore store) {
     FenceDevice device =
-        FenceDevice.of("bmc", "fence_echo", Map.of("login", "{secret:bmc}", "passwd", "sesame"));
+        new FenceDevice("bmc", "fence_echo", Map.of("login", "{secret:bmc}", "passwd", "sesame"));
     return new DeviceActions(new FenceAgents(Path.of("/agents"), this, store, Map.of()), () -> 0)
         .perform(device, "monitor", null, 1_000)
         .join();

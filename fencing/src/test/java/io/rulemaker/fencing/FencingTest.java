@@ -72,7 +72,7 @@ class FencingTest {
     for (int i = 0; i < more.length; i += 2) {
       parameters.put(more[i], more[i + 1]);
     }
-    return FenceDevice.of("power", "fence_test", parameters);
+    return new FenceDevice("power", "fence_test", parameters);
   }
 
   private FencingResult fence(String target, String action, FenceDevice... devices) {
@@ -140,7 +140,7 @@ class FencingTest {
   @Test
   void fallsBackToNextDeviceWhenDeviceHangs() throws IOException {
     FenceDevice second =
-        FenceDevice.of(
+        new FenceDevice(
             "backup", "fence_test", Map.of("dir", power.toString(), "pcmk_host_map", "n1:p1"));
     FencingResult result =
         fence("n1", "off", device("hang", "off", "pcmk_off_timeout", "400ms"), second);
@@ -162,7 +162,7 @@ class FencingTest {
 
   @Test
   void readsPowerStateAndTargetListFromAgent() {
-    FenceDevice listing = FenceDevice.of("power", "fence_test", Map.of("dir", power.toString()));
+    FenceDevice listing = new FenceDevice("power", "fence_test", Map.of("dir", power.toString()));
     assertEquals(DeviceActions.Power.ON, status("n1"));
     fence("n1", "off", device());
     assertEquals(DeviceActions.Power.OFF, status("n1"));
@@ -179,7 +179,7 @@ class FencingTest {
     assertTrue(check.ask(configured, "n1", true, List.of()).get(0).proves());
     assertEquals(List.of(), check.ask(configured, "n9", true, List.of()));
     assertEquals("on", power("p1"));
-    FenceDevice broken = FenceDevice.of("gone", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
+    FenceDevice broken = new FenceDevice("gone", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
     DeviceCheck.Answer answer =
         check.ask(FencingConfiguration.ofDevices(List.of(broken)), "n1", true, List.of()).get(0);
     assertFalse(answer.proves());
@@ -268,7 +268,7 @@ class FencingTest {
 
   @Test
   void namesMissingAgentInFailureReason() {
-    var missing = FenceDevice.of("x", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
+    var missing = new FenceDevice("x", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
     FencingResult result = fence("n1", "off", missing);
     assertEquals(
         "fence agent 'fence_nosuch' of device 'x' is not installed on this node", result.reason());
@@ -442,7 +442,7 @@ class FencingTest {
     assertEquals(3, started.size());
     for (int i = 0; i < 2; i++) {
       slots.run(
-          FenceDevice.of("free", "fence_test", Map.of("pcmk_action_limit", "-1")),
+          new FenceDevice("free", "fence_test", Map.of("pcmk_action_limit", "-1")),
           powerOff(i),
           () -> begin(started));
     }

@@ -65,7 +65,7 @@ public final class IncrementalEvaluator {
   public Conclusions derive(Collection<?> facts) {
     List<Object> added = new ArrayList<>();
     List<Object> removed = track(facts, added);
-    long timeMs = SessionTime.of(facts);
+    long timeMs = PolicySession.timeOf(facts);
     if (session == null || !reversible || !session.canFollow(timeMs, removed, added)) {
       close();
       session = sessions.get();

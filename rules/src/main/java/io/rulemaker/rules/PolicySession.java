@@ -1,6 +1,7 @@
 package io.rulemaker.rules;
 
 import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.DecisionTime;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.util.Collection;
@@ -94,7 +95,7 @@ public final class PolicySession implements AutoCloseable {
    * @throws PolicyFailure if a custom rule fails or exceeds its limits
    */
   public void change(Collection<?> removed, Collection<?> added) {
-    change(Math.max(timeMs(), SessionTime.of(added)), removed, added);
+    change(Math.max(timeMs(), timeOf(added)), removed, added);
   }
 
   /** Like {@link #change(Collection, Collection)}, but first advances the clock to {@code toMs}. */
@@ -161,5 +162,22 @@ public final class PolicySession implements AutoCloseable {
   @Override
   public void close() {
     disposal.clean();
+  }
+
+  /**
+   * Derives the time from the facts, so that they alone determine the result. Returns the later of
+   * the decision time and the time of the latest event, in ms since 1970, or 0 if the facts contain
+   * neither. An event can be later because the decision time is in whole seconds.
+   */
+  static long timeOf(Collection<?> facts) {
+    long timeMs = 0;
+    for (Object fact : facts) {
+      if (fact instanceof DecisionTime time) {
+        timeMs = Math.max(timeMs, time.epochSeconds() * 1000);
+      } else if (fact instanceof ClusterEvent event) {
+        timeMs = Math.max(timeMs, event.timestamp());
+      }
+    }
+    return timeMs;
   }
 }

@@ -1,15 +1,13 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.compiler.Fingerprints;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,14 +40,8 @@ public record PolicySource(String file, String text) {
 
   /** Returns a short digest of the text, in hexadecimal. */
   public String digest() {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      digest.update((bytes.length + "\n").getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest.digest(bytes), 0, DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    int length = text.getBytes(StandardCharsets.UTF_8).length;
+    return Fingerprints.of(length + "\n" + text).substring(0, 2 * DIGEST_BYTES);
   }
 
   /**

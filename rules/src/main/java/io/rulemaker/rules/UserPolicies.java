@@ -50,7 +50,6 @@ public final class UserPolicies {
   private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
   private final Set<Derivation> placementDependent = new HashSet<>();
   private final Set<Derivation> instanceDependent = new HashSet<>();
-  private final boolean needsStatusPass;
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
 
   /** The results of {@link #withOnlyOverrides}, whose knowledge bases are expensive to build. */
@@ -62,7 +61,6 @@ public final class UserPolicies {
     this.policies = policies;
     this.sources = List.copyOf(sources);
     policies.forEach(policy -> policy.summary().rules().forEach(rule -> add(policy, rule)));
-    this.needsStatusPass = policies.stream().anyMatch(policy -> policy.summary().needsStatusPass());
   }
 
   private void add(LoadedPolicy policy, PolicySummary.Rule rule) {
@@ -150,7 +148,8 @@ public final class UserPolicies {
       try {
         budget.run(rules);
       } catch (RuleFailure e) {
-        throw new PolicyFailure(e.file(), e.line(), e.rule(), e.getMessage(), e.getCause());
+        RuleSite at = e.site();
+        throw new PolicyFailure(at.file(), at.line(), at.rule(), e.getMessage(), e.getCause());
       } finally {
         RuleProfiler.at(null);
       }
@@ -271,7 +270,7 @@ public final class UserPolicies {
    * overriding {@code on-fail}.
    */
   public boolean needsStatusPass() {
-    return needsStatusPass;
+    return policies.stream().anyMatch(policy -> policy.summary().needsStatusPass());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios;
 
+import static com.google.common.base.Strings.nullToEmpty;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -109,7 +110,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
   private record Properties(Map<String, String> values) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     Properties {
-      values.replaceAll((name, value) -> orEmpty(value));
+      values.replaceAll((name, value) -> nullToEmpty(value));
     }
   }
 
@@ -273,12 +274,12 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static StepAction transientAttribute(TransientAttribute v) {
     return new SetTransientAttribute(
-        required("node", v.node), required("name", v.name), orEmpty(v.value));
+        required("node", v.node), required("name", v.name), nullToEmpty(v.value));
   }
 
   private static StepAction nodeAttribute(NodeAttribute v) {
     return new SetNodeAttribute(
-        required("node", v.node), required("name", v.name), orEmpty(v.value));
+        required("node", v.node), required("name", v.name), nullToEmpty(v.value));
   }
 
   private static StepAction hang(Hang v) {
@@ -339,7 +340,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
         failure.operation,
         requireNonNullElse(failure.rc, ExitCode.ERROR),
         hangs,
-        orEmpty(failure.reason),
+        nullToEmpty(failure.reason),
         requireNonNullElse(failure.times, -1));
   }
 
@@ -411,10 +412,6 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static boolean isMissing(Object value) {
     return value == null || value.equals("") || value.equals(List.of()) || value.equals(Map.of());
-  }
-
-  private static String orEmpty(String text) {
-    return requireNonNullElse(text, "");
   }
 
   static long ms(Duration duration, long defaultMs) {

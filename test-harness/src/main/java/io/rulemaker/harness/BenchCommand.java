@@ -3,7 +3,6 @@ package io.rulemaker.harness;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -50,7 +49,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
     WARM
   }
 
-  @Mixin private OptionChecks checks;
+  @Mixin private RangeChecks checks;
   @Spec private CommandSpec spec;
 
   @Option(
@@ -134,7 +133,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
         "69:the cluster or the broker cannot be started"
       })
   void bus(
-      @Mixin OptionChecks busChecks,
+      @Mixin RangeChecks busChecks,
       @Option(
               names = "--events",
               defaultValue = "5000",

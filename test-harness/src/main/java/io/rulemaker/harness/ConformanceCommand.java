@@ -1,7 +1,6 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.corpus.CaseResult;
@@ -91,7 +90,7 @@ final class ConformanceCommand extends HarnessCommand implements Callable<Intege
       description = "Number of cases to run in parallel (default: ${DEFAULT-VALUE}).")
   private int threads;
 
-  @Mixin private OptionChecks checks;
+  @Mixin private RangeChecks checks;
 
   ConformanceCommand(Console console) {
     super(console);

@@ -1,7 +1,6 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
@@ -157,7 +156,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
       })
   private Path evidence = DEFAULT_EVIDENCE;
 
-  @Mixin private OptionChecks checks;
+  @Mixin private RangeChecks checks;
 
   LabBenchCommand(Console console) {
     super(console);

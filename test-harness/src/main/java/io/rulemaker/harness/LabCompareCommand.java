@@ -1,7 +1,6 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
@@ -65,7 +64,7 @@ final class LabCompareCommand extends TemporaryLabCommand {
       description = "Print the log lines and agent calls of each failover in order of time.")
   private boolean showLogs;
 
-  @Mixin private OptionChecks checks;
+  @Mixin private RangeChecks checks;
 
   LabCompareCommand(Console console) {
     super(console);

@@ -1,7 +1,6 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.GuestImage;
@@ -76,7 +75,7 @@ final class LabFailoverCommand extends TemporaryLabCommand {
           "Directory in which to keep the logs of a failed setup (default: ${DEFAULT-VALUE}).")
   private Path evidence = DEFAULT_EVIDENCE;
 
-  @Mixin private OptionChecks checks;
+  @Mixin private RangeChecks checks;
 
   LabFailoverCommand(Console console) {
     super(console);

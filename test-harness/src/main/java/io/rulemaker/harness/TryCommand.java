@@ -2,7 +2,6 @@ package io.rulemaker.harness;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -65,7 +64,7 @@ final class TryCommand extends HarnessCommand {
         "105:crm_simulate is not installed"
       })
   int peer(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Option(
               names = "--first",
               defaultValue = "1",
@@ -133,7 +132,7 @@ final class TryCommand extends HarnessCommand {
         "74:a file cannot be written"
       })
   int damage(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Option(
               names = "--first",
               defaultValue = "1",
@@ -183,7 +182,7 @@ final class TryCommand extends HarnessCommand {
         "1:an invariant was violated, or a cluster did not converge"
       })
   int faults(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Mixin Seeds seeds,
       @Option(
               names = "--witness",
@@ -237,7 +236,7 @@ final class TryCommand extends HarnessCommand {
       },
       exitCodeList = {"0:all seeds passed", "1:a service failed, or a cluster did not converge"})
   int inputs(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Mixin Seeds seeds,
       @Option(
               names = "--length",
@@ -260,7 +259,7 @@ final class TryCommand extends HarnessCommand {
         "1:an invariant was violated, or a cluster did not converge"
       })
   int orders(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Option(
               names = "--members",
               split = ",",
@@ -306,7 +305,7 @@ final class TryCommand extends HarnessCommand {
         "64:invalid option or argument"
       })
   int soak(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Option(
               names = "--days",
               defaultValue = "365",
@@ -403,7 +402,7 @@ final class TryCommand extends HarnessCommand {
         "69:the broker cannot be started"
       })
   int executors(
-      @Mixin OptionChecks checks,
+      @Mixin RangeChecks checks,
       @Option(
               names = "--count",
               defaultValue = "300",

@@ -216,7 +216,7 @@ final class PolicyTestCommand implements Callable<Integer> {
     private void runUnitTests(Path file, List<Path> policies) throws YamlException {
       policies.forEach(inputs::add);
       for (PolicyTestFile.Outcome outcome :
-          PolicyTestFile.read(file).run(EffectivePolicies.of(List.of(), policies))) {
+          new PolicyTestFile(file).run(EffectivePolicies.of(List.of(), policies))) {
         if (isSelected(file.toString(), outcome.name())) {
           fired(outcome.concluding());
           add(file.toString(), outcome.name(), outcome.failures());

@@ -5,14 +5,11 @@ import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.live.DefineCommand;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.tools.common.CallingProcess;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,15 +66,9 @@ public final class ServiceCommands implements HostedCommands {
   }
 
   private static Map<String, List<String>> readSubcommands() {
-    try (InputStream list = ServiceCommands.class.getResourceAsStream("hosted-commands")) {
-      return new String(list.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> List.of(line.split("[: ]+")))
-          .collect(Collectors.toMap(line -> line.get(0), line -> line.subList(1, line.size())));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledFiles.rows(ServiceCommands.class, "hosted-commands").stream()
+        .map(line -> List.of(line.split("[: ]+")))
+        .collect(Collectors.toMap(line -> line.get(0), line -> line.subList(1, line.size())));
   }
 
   private static boolean isHosted(CommandLine commandLine, String[] words) {

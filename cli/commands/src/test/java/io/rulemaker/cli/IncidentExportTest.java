@@ -191,7 +191,7 @@ class IncidentExportTest {
 
     Path file = directory.resolve("recording.jsonl");
     try (RecordingWriter writer =
-        RecordingWriter.create(file, new RecordingHeader(RecordingHeader.FORMAT, 1, "", "", ""))) {
+        new RecordingWriter(file, new RecordingHeader(RecordingHeader.FORMAT, 1, "", "", ""))) {
       writer.write("n1", recording);
     }
     StringWriter out = new StringWriter();

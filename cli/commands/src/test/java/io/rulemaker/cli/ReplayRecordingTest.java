@@ -80,7 +80,7 @@ class ReplayRecordingTest {
     recording = directory.resolve("r.jsonl.gz");
     RecordingHeader header =
         new RecordingHeader(RecordingHeader.FORMAT, 1, "demo", "2026-01-01T00:00:00Z", "a test");
-    try (RecordingWriter writer = RecordingWriter.create(recording, header)) {
+    try (RecordingWriter writer = new RecordingWriter(recording, header)) {
       writer.write(
           "n1",
           List.of(

@@ -57,6 +57,15 @@ public final class DurableFile implements AutoCloseable {
     }
   }
 
+  /** Writes a private file through a temporary file of a fixed name, which a retry reuses. */
+  public static void writePrivate(Path file, String temporaryName, byte[] content)
+      throws IOException {
+    createDirectories(file.getParent(), PrivateFiles.DIRECTORY_PERMISSIONS);
+    try (DurableFile durable = begin(file, temporaryName, Access.PRIVATE)) {
+      durable.write(content).commit();
+    }
+  }
+
   /** Creates a file durably; throws {@link FileAlreadyExistsException} if it exists. */
   public static void create(Path file, byte[] content, Access access) throws IOException {
     try (DurableFile durable = begin(file, access)) {

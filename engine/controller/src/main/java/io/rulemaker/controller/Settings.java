@@ -1,6 +1,7 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
@@ -63,10 +64,6 @@ record Settings(Options options) {
   }
 
   private int number(String name, int absent) {
-    try {
-      return Integer.parseInt(options.texts.getOrDefault(name, "").trim());
-    } catch (NumberFormatException e) {
-      return absent;
-    }
+    return Integers.exact(options.texts.get(name), absent);
   }
 }

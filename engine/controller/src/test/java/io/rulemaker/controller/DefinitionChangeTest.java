@@ -48,7 +48,7 @@ class DefinitionChangeTest extends ControllerSteps {
     while (!open.isEmpty()) {
       PerformOperation action = open.get(0);
       done.add(action.request().task());
-      answer(action, expected(action).withTraits(traits));
+      answer(action, withTraits(expected(action), traits));
     }
     return done;
   }
@@ -169,15 +169,26 @@ class DefinitionChangeTest extends ControllerSteps {
     AgentParameterTraits traits = new AgentParameterTraits(List.of("state"), List.of());
     cluster(false);
     while (!open.isEmpty()) {
-      answer(open.get(0), expected(open.get(0)).withTraits(traits));
+      answer(open.get(0), withTraits(expected(open.get(0)), traits));
     }
     parameter("state", "/other");
-    answer(open("stop", "db"), OperationResult.done(0).withTraits(traits));
-    answer(open("start", "db"), OperationResult.done(0).withTraits(traits));
+    answer(open("stop", "db"), withTraits(OperationResult.done(0), traits));
+    answer(open("start", "db"), withTraits(OperationResult.done(0), traits));
     answer(open("monitor", "db"), OperationResult.scheduled(0));
 
     step(new Event.ClockStepped());
 
     assertEquals(List.of(), open);
+  }
+
+  private static OperationResult withTraits(OperationResult result, AgentParameterTraits traits) {
+    return new OperationResult(
+        result.exitCode(),
+        result.status(),
+        result.exitReason(),
+        result.output(),
+        result.execTimeMs(),
+        traits,
+        result.endedMs());
   }
 }

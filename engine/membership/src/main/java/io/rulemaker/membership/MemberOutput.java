@@ -1,8 +1,6 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.AlertEvent;
@@ -82,8 +80,7 @@ public sealed interface MemberOutput {
   record Perform(Effect.PerformOperation action) implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
-      OperationResult failed =
-          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
+      OperationResult failed = OperationResult.error(reason);
       return new MemberInput.LocalEvent(action.finished(failed));
     }
   }

@@ -157,6 +157,33 @@ public sealed interface Reply extends Message {
           nearMisses);
     }
 
+    /** Returns a copy with the information that only the local node service has. */
+    public State withLocal(
+        List<PeerLink> known, List<PolicySource> active, List<NearMissSummary> seen) {
+      return new State(
+          node, leader, term, quorate, members, settled, cib, notes, fencings, known, active,
+          findings, voting, seen);
+    }
+
+    /** Returns a copy with the readable parts, and no notes, fence device output or findings. */
+    public State restrictedTo(Element part, List<PolicySource> readable) {
+      return new State(
+          node,
+          leader,
+          term,
+          quorate,
+          members,
+          settled,
+          part,
+          List.of(),
+          fencings.stream().map(Fencing::withoutDetail).toList(),
+          links,
+          readable,
+          new Findings(null, null, /* withheld= */ true),
+          voting,
+          nearMisses);
+    }
+
     public State with(Element other, List<String> others) {
       return new State(
           node,
@@ -170,51 +197,6 @@ public sealed interface Reply extends Message {
           fencings,
           links,
           policies,
-          findings,
-          voting,
-          nearMisses);
-    }
-
-    /** Returns a copy without fence device output and without findings. */
-    public State withoutDetails() {
-      List<Fencing> bare = fencings.stream().map(Fencing::withoutDetail).toList();
-      return new State(
-          node,
-          leader,
-          term,
-          quorate,
-          members,
-          settled,
-          cib,
-          notes,
-          bare,
-          links,
-          policies,
-          new Findings(null, null, /* withheld= */ true),
-          voting,
-          nearMisses);
-    }
-
-    public State withNearMisses(List<NearMissSummary> seen) {
-      return new State(
-          node, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
-          findings, voting, seen);
-    }
-
-    /** Returns a copy with the given links and custom policies. */
-    public State with(List<PeerLink> known, List<PolicySource> active) {
-      return new State(
-          node,
-          leader,
-          term,
-          quorate,
-          members,
-          settled,
-          cib,
-          notes,
-          fencings,
-          known,
-          active,
           findings,
           voting,
           nearMisses);

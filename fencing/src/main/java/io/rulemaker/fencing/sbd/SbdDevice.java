@@ -61,7 +61,7 @@ public record SbdDevice(
       FenceDevice device;
       try {
         String id = InstanceIds.stripInstanceNumber(resource.id);
-        device = FenceDevice.of(id, resource.config.agent().type(), parameters);
+        device = new FenceDevice(id, resource.config.agent().type(), parameters);
       } catch (IllegalArgumentException e) {
         continue; // Skip a malformed device. The fencer also ignores it, and logs the reason.
       }

@@ -12,19 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads shared disks with the {@code sbd} program; never writes to them. */
-final class SbdDiskReader {
+record SbdDiskReader(ProcessRunner processes) {
   private static final String PROGRAM = "/usr/sbin/sbd";
   private static final long TIMEOUT_MS = 5_000;
   private static final Pattern HEADER =
       Pattern.compile(
           "(?s)UUID\\s*: (\\S+).*\\(watchdog\\)\\s*: (\\d{1,6}).*\\(msgwait\\)\\s*: (\\d{1,6})");
   private static final Pattern SLOT = Pattern.compile("(?m)^(\\d{1,3})\\t(\\S+)");
-
-  private final ProcessRunner processes;
-
-  SbdDiskReader(ProcessRunner processes) {
-    this.processes = processes;
-  }
 
   /** Reads the given disks and returns those that are readable and initialized. */
   CompletableFuture<List<SbdDisk>> read(List<String> paths) {

@@ -87,15 +87,8 @@ record Comparison(Expression left, String operator, boolean negated, List<Expres
 
   /** Returns the right operands as constants, or null if one of them is not constant. */
   Set<String> constants() {
-    Set<String> constants = new TreeSet<>();
-    for (Expression value : right) {
-      String constant = Expressions.constant(value);
-      if (constant == null) {
-        return null;
-      }
-      constants.add(constant);
-    }
-    return constants;
+    List<String> constants = right.stream().map(Expressions::constant).toList();
+    return constants.contains(null) ? null : new TreeSet<>(constants);
   }
 
   @Override

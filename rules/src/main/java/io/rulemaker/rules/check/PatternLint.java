@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.drools.drl.ast.descr.BehaviorDescr;
 
 /** Rejects a pattern that can never match because of its constraints. */
-final class PatternLint {
+record PatternLint(RuleAnalysis rule, Match match) {
   /** The minimum and maximum value of the fields that have both. */
   private static final Map<String, List<Integer>> RANGES =
       Map.of(
@@ -38,14 +38,6 @@ final class PatternLint {
   private static final Pattern PARTIAL_NAME_TEST =
       Pattern.compile(
           "(?<![\\w$])resource(\\(\\))?(\\s+(not\\s+)?|\\.)(matches|contains|str|startsWith|endsWith)");
-
-  private final RuleAnalysis rule;
-  private final Match match;
-
-  private PatternLint(RuleAnalysis rule, Match match) {
-    this.rule = rule;
-    this.match = match;
-  }
 
   static void check(RuleAnalysis rule, Match match) {
     PatternLint lint = new PatternLint(rule, match);

@@ -2,7 +2,6 @@ package io.rulemaker.rules.compiler;
 
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
-import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.ParsedPolicy;
 import io.rulemaker.rules.check.ParsedPolicy.Code;
 import java.util.ArrayList;
@@ -92,10 +91,9 @@ final class AccumulateArguments {
       }
     }
     throw new Rejection(
-        new Diagnostic(
-            ParsedPolicy.line(tree),
-            "an accumulate with several functions cannot compute this argument; bind the value in"
-                + " the pattern, as in $x : ( count * 2 )"));
+        ParsedPolicy.line(tree),
+        "an accumulate with several functions cannot compute this argument; bind the value in"
+            + " the pattern, as in $x : ( count * 2 )");
   }
 
   private static Map<String, String> fieldsByVariable(PatternDescr pattern) {

@@ -1,6 +1,5 @@
 package io.rulemaker.rules.compiler;
 
-import io.rulemaker.rules.check.Diagnostic;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -46,10 +45,9 @@ final class Conditions {
     AndDescr all = allOf(conditions);
     if (parent instanceof CollectDescr) {
       throw new Rejection(
-          new Diagnostic(
-              pattern.getLine(),
-              "Drools cannot compile this pattern in 'collect'; write accumulate( …; $list :"
-                  + " collectList( … ) ) instead"));
+          pattern.getLine(),
+          "Drools cannot compile this pattern in 'collect'; write accumulate( …; $list :"
+              + " collectList( … ) ) instead");
     } else if (parent instanceof AccumulateDescr accumulate) {
       accumulate.setInput(all);
     } else {

@@ -4,7 +4,6 @@ import static org.drools.mvel.parser.printer.PrintUtil.printNode;
 
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.stmt.BlockStmt;
-import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.Expressions;
 import io.rulemaker.rules.check.ImpliedFacts;
 import io.rulemaker.rules.check.ParsedPolicy;
@@ -110,10 +109,9 @@ final class DrlAdapter {
     for (WindowDeclarationDescr window : policy.getWindowDeclarations()) {
       if (!policy.getTypeDeclarations().isEmpty() && !isDeclared(window.getPattern())) {
         throw new Rejection(
-            new Diagnostic(
-                window.getLine(),
-                "Drools cannot compile 'declare window' in a file that declares types; write 'over"
-                    + " window:time( … )' after the pattern instead"));
+            window.getLine(),
+            "Drools cannot compile 'declare window' in a file that declares types; write 'over"
+                + " window:time( … )' after the pattern instead");
       }
     }
   }
@@ -213,11 +211,10 @@ final class DrlAdapter {
       List<String> words = List.of(constraint.getText().split("[^\\w$]+", -1));
       if (results.stream().noneMatch(name -> name == null || words.contains(name))) {
         throw new Rejection(
-            new Diagnostic(
-                result.getLine(),
-                "Drools ignores '%1$s' before an 'if', because it uses no result of the accumulate;"
-                        .formatted(constraint.getText())
-                    + " move it to an eval( … ) before the accumulate"));
+            result.getLine(),
+            "Drools ignores '%1$s' before an 'if', because it uses no result of the accumulate;"
+                    .formatted(constraint.getText())
+                + " move it to an eval( … ) before the accumulate");
       }
     }
   }
@@ -304,10 +301,9 @@ final class DrlAdapter {
     if (bindsComputation(tree)) {
       if (!AccumulateArguments.isArgument(policy, constraint, tree.getBind().asString())) {
         throw new Rejection(
-            new Diagnostic(
-                constraint.getLine(),
-                "Drools cannot compute a binding from other variables; bind the field, and compute"
-                    + " the value where you use it"));
+            constraint.getLine(),
+            "Drools cannot compute a binding from other variables; bind the field, and compute"
+                + " the value where you use it");
       }
       value = AccumulateArguments.withVariables(value, bound);
     } else if (isArithmetic(bound)) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** Identifies the text of a policy, and the build that compiles it. */
-final class Fingerprints {
+public final class Fingerprints {
   private static final String THIS_CLASS = "io/rulemaker/rules/compiler/Fingerprints.class";
 
   private static String build;
@@ -21,7 +21,7 @@ final class Fingerprints {
   private Fingerprints() {}
 
   /** Returns the SHA-256 hash of a text in hexadecimal. */
-  static String of(String text) {
+  public static String of(String text) {
     try {
       return HexFormat.of()
           .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));

@@ -2,7 +2,6 @@ package io.rulemaker.rules.compiler;
 
 import static org.drools.model.impl.VariableImpl.GENERATED_VARIABLE_PREFIX;
 
-import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.ImpliedFacts;
 import io.rulemaker.rules.check.ParsedPolicy;
 import io.rulemaker.rules.check.Vocabulary;
@@ -184,10 +183,9 @@ final class QueryAdapter {
         .flatMap(each -> Conditions.find(each, PatternDescr.class).stream())
         .anyMatch(QueryAdapter::cannotBeRepeated)) {
       throw new Rejection(
-          new Diagnostic(
-              query.getLine(),
-              "Drools cannot combine this 'or' with an accumulate or a nested query call in one"
-                  + " query; move the 'or' to a query of its own"));
+          query.getLine(),
+          "Drools cannot combine this 'or' with an accumulate or a nested query call in one"
+              + " query; move the 'or' to a query of its own");
     }
     OrDescr any = new OrDescr();
     branches.forEach(branch -> any.addDescr(Conditions.allOf(branch)));
@@ -319,6 +317,6 @@ final class QueryAdapter {
   }
 
   private static Rejection rejection(PatternDescr call, String format) {
-    return new Rejection(new Diagnostic(call.getLine(), format.formatted(call.getObjectType())));
+    return new Rejection(call.getLine(), format.formatted(call.getObjectType()));
   }
 }

@@ -20,6 +20,10 @@ final class Rejection extends Exception {
     this(List.of(problem));
   }
 
+  Rejection(int line, String message) {
+    this(new Diagnostic(line, message));
+  }
+
   List<Diagnostic> problems() {
     return problems;
   }

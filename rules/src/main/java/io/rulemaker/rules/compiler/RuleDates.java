@@ -1,6 +1,5 @@
 package io.rulemaker.rules.compiler;
 
-import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.fact.DecisionTime;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -47,8 +46,9 @@ final class RuleDates {
     }
     if (policy.getRules().stream()
         .anyMatch(other -> rule.getName().equals(other.getParentName()))) {
-      throw rejection(
-          rule, "a rule with " + attribute + " cannot be extended; extend a rule without dates");
+      throw new Rejection(
+          rule.getLine(),
+          "a rule with " + attribute + " cannot be extended; extend a rule without dates");
     }
     try {
       long seconds =
@@ -58,11 +58,8 @@ final class RuleDates {
       rule.getLhs().addDescr(new ExistsDescr(time));
       return true;
     } catch (DateTimeParseException e) {
-      throw rejection(rule, "invalid " + attribute + "; write a date such as \"31-Jan-2027\"");
+      throw new Rejection(
+          rule.getLine(), "invalid " + attribute + "; write a date such as \"31-Jan-2027\"");
     }
-  }
-
-  private static Rejection rejection(RuleDescr rule, String message) {
-    return new Rejection(new Diagnostic(rule.getLine(), message));
   }
 }

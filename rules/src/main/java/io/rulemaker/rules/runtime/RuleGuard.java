@@ -55,7 +55,7 @@ public final class RuleGuard {
     String detail = facts(values) + ": " + problem(cause);
     Throwable reported = cause instanceof EvaluationException ? null : cause;
     return EvaluationBudget.recordFailure(
-        new RuleFailure(site.file(), line, site.rule(), detail, reported));
+        new RuleFailure(new RuleSite(site.file(), line, site.rule()), detail, reported));
   }
 
   private static String problem(Throwable error) {

@@ -199,7 +199,7 @@ public final class EvaluationBudget {
   }
 
   private RuleFailure fail(RuleSite rule, String problem) {
-    failure = new RuleFailure(rule.file(), rule.line(), rule.rule(), ": " + problem, null);
+    failure = new RuleFailure(rule, ": " + problem, null);
     return failure;
   }
 }

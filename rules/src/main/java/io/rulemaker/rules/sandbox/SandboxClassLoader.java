@@ -21,15 +21,8 @@ public final class SandboxClassLoader extends ClassLoader {
   public static final class Rejected extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<Violation> violations;
-
-    private Rejected(List<Violation> violations) {
-      super(violations.get(0).message());
-      this.violations = violations;
-    }
-
-    public List<Violation> violations() {
-      return violations;
+    private Rejected(Violation first) {
+      super(first.message());
     }
   }
 
@@ -49,7 +42,7 @@ public final class SandboxClassLoader extends ClassLoader {
       violations = List.of(BytecodeVerifier.malformed(e));
     }
     if (!violations.isEmpty()) {
-      throw new Rejected(violations);
+      throw new Rejected(violations.get(0));
     }
   }
 

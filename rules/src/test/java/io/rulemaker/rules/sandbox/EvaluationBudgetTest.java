@@ -22,7 +22,7 @@ class EvaluationBudgetTest {
           conclude("modest.drl", "largest", 0.45);
         };
     RuleFailure failure = assertThrows(RuleFailure.class, () -> budget.run(rules));
-    assertEquals("greedy.drl first", failure.file() + " " + failure.rule());
+    assertEquals("greedy.drl first", failure.site().file() + " " + failure.site().rule());
   }
 
   @Test

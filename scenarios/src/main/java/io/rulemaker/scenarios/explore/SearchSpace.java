@@ -39,10 +39,7 @@ record SearchSpace(
 
   static SearchSpace of(
       Explorer.Options options, Element cib, List<PolicySource> policies, List<Invariant> all) {
-    long members =
-        CibQueries.section(cib, "nodes").children("node").stream()
-            .filter(node -> !"remote".equals(node.get("type")))
-            .count();
+    int members = CibQueries.members(cib).size();
     Map<String, Set<String>> attributes = NodeAttributes.readBy(policies, cib);
     boolean readsCalendar =
         !cib.descendants("date_expression").isEmpty()
@@ -56,8 +53,7 @@ record SearchSpace(
         new Scheduler(PolicySet.builtIn()).readConfiguration(new ClusterSnapshot(cib, 0));
     List<String> connectivity =
         ConnectivityAgent.of(configured).stream().map(ConnectivityAgent::resource).toList();
-    int maxDown =
-        options.maxDown() != null ? options.maxDown() : (int) Math.max(1, (members - 1) / 2);
+    int maxDown = options.maxDown() != null ? options.maxDown() : Math.max(1, (members - 1) / 2);
     return new SearchSpace(
         options.faults().stream()
             .filter(fault -> fault != Fault.ATTRIBUTE || !attributes.isEmpty())

@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios.invariant;
 
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.scenarios.Check;
@@ -41,7 +40,7 @@ final class OscillationCheck implements Watcher {
 
   @Override
   public void called(String node, OperationRequest request) {
-    if (onlyWaiting && isArrival(request)) {
+    if (onlyWaiting && request.type().activatesLocally()) {
       String action = request.task() + subject(node, request);
       Long previousMs = lastStartMs.put(action, time.nowMs());
       if (violation == null && previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
@@ -58,13 +57,9 @@ final class OscillationCheck implements Watcher {
    */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
-    if (isArrival(request) && result.exitCode() != 0) {
+    if (request.type().activatesLocally() && result.exitCode() != 0) {
       lastStartMs.keySet().removeIf(action -> action.endsWith(subject(node, request)));
     }
-  }
-
-  private static boolean isArrival(OperationRequest request) {
-    return request.is(Task.START) || request.is(Task.PROMOTE) || request.is(Task.MIGRATE_FROM);
   }
 
   private static String subject(String node, OperationRequest request) {

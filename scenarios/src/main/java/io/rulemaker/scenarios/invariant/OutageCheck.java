@@ -189,10 +189,8 @@ final class OutageCheck implements Watcher {
   private Optional<Check> causedByPolicy(Set<String> needless, String reason) {
     return violation(
         "a policy",
-        "policies keep "
-            + String.join(", ", needless)
-            + " down"
-            + (reason.isEmpty() ? "" : ": " + reason));
+        "policies keep %s down%s"
+            .formatted(String.join(", ", needless), reason.isEmpty() ? "" : ": " + reason));
   }
 
   private Set<String> reportable(Cluster observed, Set<String> services) {

@@ -60,8 +60,9 @@ public final class PolicyTestFile {
       List<JsonNode> expect,
       List<JsonNode> never) {}
 
-  private PolicyTestFile(YamlFile yaml) throws YamlException {
-    this.yaml = yaml;
+  /** Reads a test file. On failure, the exception message is a single line for the user. */
+  public PolicyTestFile(Path file) throws YamlException {
+    this.yaml = YamlFile.read(file);
     this.cases = yaml.bind(Case[].class);
     if (cases.length == 0 || Arrays.asList(cases).contains(null)) {
       throw yaml.error("", "expected a list of test cases with 'name', 'given' and 'expect'");
@@ -75,11 +76,6 @@ public final class PolicyTestFile {
    * @param concluding the rules that drew at least one conclusion
    */
   public record Outcome(String name, List<String> failures, Set<Derivation> concluding) {}
-
-  /** Reads a test file. On failure, the exception message is a single line for the user. */
-  public static PolicyTestFile read(Path file) throws YamlException {
-    return new PolicyTestFile(YamlFile.read(file));
-  }
 
   /** Runs all cases against the custom policies of a policy set. */
   public List<Outcome> run(PolicySet policies) throws YamlException {

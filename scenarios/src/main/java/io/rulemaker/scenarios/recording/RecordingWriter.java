@@ -28,16 +28,12 @@ public final class RecordingWriter implements AutoCloseable {
   private long number;
   private boolean closed;
 
-  private RecordingWriter(OutputStream out) {
-    this.out = out;
-  }
-
   /**
    * Creates a recording file and writes its header.
    *
    * @throws IOException if the file already exists or cannot be written
    */
-  public static RecordingWriter create(Path file, RecordingHeader header) throws IOException {
+  public RecordingWriter(Path file, RecordingHeader header) throws IOException {
     FileChannel channel =
         FileChannel.open(
             file,
@@ -45,14 +41,10 @@ public final class RecordingWriter implements AutoCloseable {
             PrivateFiles.FILE);
     OutputStream plain = Channels.newOutputStream(channel);
     // Use sync flush, so that data already written survives if the recorder is killed.
-    RecordingWriter writer =
-        new RecordingWriter(
-            file.toString().endsWith(".gz")
-                ? new GZIPOutputStream(plain, BUFFER_BYTES, true)
-                : plain);
-    writer.line(new ObjectMapper().writeValueAsBytes(header));
-    writer.out.flush();
-    return writer;
+    this.out =
+        file.toString().endsWith(".gz") ? new GZIPOutputStream(plain, BUFFER_BYTES, true) : plain;
+    line(new ObjectMapper().writeValueAsBytes(header));
+    out.flush();
   }
 
   /** Writes entries received from a leader and flushes them to the file. */

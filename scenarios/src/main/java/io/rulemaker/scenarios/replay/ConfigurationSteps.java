@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import static com.google.common.base.Strings.emptyToNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
@@ -140,10 +142,6 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
       edit.ban(resource, node);
     }
     return resource + " moved away from " + String.join(", ", nodes);
-  }
-
-  private static String emptyToNull(String text) {
-    return text.isEmpty() ? null : text;
   }
 
   private void change(Element configuration, String what) {

@@ -417,12 +417,6 @@ public final class Replay {
   }
 
   private Set<String> configuredNodes() {
-    Set<String> names = new TreeSet<>();
-    for (Element node : CibQueries.section(cib, "nodes").children("node")) {
-      if (!"remote".equals(node.get("type"))) {
-        names.add(node.get("uname"));
-      }
-    }
-    return names;
+    return new TreeSet<>(CibQueries.members(cib));
   }
 }

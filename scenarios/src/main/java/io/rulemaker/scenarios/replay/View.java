@@ -22,13 +22,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The cluster's own view of its state, read from the status and configuration in its CIB. */
-final class View {
-  private final Element cib;
-  private final Cluster cluster;
+record View(Element cib, Cluster cluster) {
 
   View(Scheduler scheduler, Element cib, long nowSeconds) {
-    this.cib = cib;
-    this.cluster = observe(scheduler, new ClusterSnapshot(cib, nowSeconds));
+    this(cib, observe(scheduler, new ClusterSnapshot(cib, nowSeconds)));
   }
 
   private static Cluster observe(Scheduler scheduler, ClusterSnapshot snapshot) {
@@ -49,11 +46,6 @@ final class View {
       }
     }
     return resources;
-  }
-
-  /** Returns the observed cluster. */
-  Cluster cluster() {
-    return cluster;
   }
 
   /** Returns the nodes of each running service, or of each instance of a unique clone. */

@@ -53,7 +53,7 @@ class PolicyTestFileTest {
   private void assertRejectedAtSecondLine(String text, String expected) throws IOException {
     Path file = Files.writeString(directory.resolve("tests.yaml"), text);
     String message =
-        assertThrows(YamlException.class, () -> PolicyTestFile.read(file).run(PolicySet.builtIn()))
+        assertThrows(YamlException.class, () -> new PolicyTestFile(file).run(PolicySet.builtIn()))
             .getMessage();
     assertTrue(message.startsWith(file + ":2: " + expected), message);
   }
@@ -78,15 +78,14 @@ class PolicyTestFileTest {
     PolicySet policies = PolicySet.of(List.of(new PolicySource("grace.drl", policy)));
     assertEquals(
         List.of(List.of(), List.of()),
-        PolicyTestFile.read(file).run(policies).stream().map(Outcome::failures).toList());
+        new PolicyTestFile(file).run(policies).stream().map(Outcome::failures).toList());
   }
 
   private List<Integer> failureCounts(String policy, String cases) throws Exception {
     Path file = Files.writeString(directory.resolve("tests.yaml"), cases);
     PolicySet policies = PolicySet.of(List.of(new PolicySource("site.drl", policy)));
-    return PolicyTestFile.read(file).run(policies).stream()
-        .map(outcome -> outcome.failures().size())
-        .toList();
+    return new PolicyTestFile(file)
+        .run(policies).stream().map(outcome -> outcome.failures().size()).toList();
   }
 
   @Test

@@ -50,7 +50,7 @@ class RecordingReaderTest {
             "demo",
             "2026-01-01T00:00:00Z",
             "a test");
-    try (RecordingWriter writer = RecordingWriter.create(file, header)) {
+    try (RecordingWriter writer = new RecordingWriter(file, header)) {
       for (int i = 0; i < steps; i++) {
         writer.write("s1", List.of(STEP));
       }

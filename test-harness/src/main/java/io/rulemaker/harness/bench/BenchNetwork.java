@@ -1,6 +1,7 @@
 package io.rulemaker.harness.bench;
 
 import io.rulemaker.agents.OperationRunner;
+import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.TransitionPlan;
@@ -216,6 +217,8 @@ final class BenchNetwork implements AutoCloseable {
       this.runner =
           new OperationRunner(
               agents,
+              new StartedResourceStore.InMemory(new HashMap<>()),
+              Effect.PerformOperation::request,
               taskTimer(),
               report -> thread.execute(() -> step(new MemberInput.LocalEvent(report))));
     }

@@ -74,7 +74,8 @@ public record InputPaths(long defaultSeconds) {
     try {
       // Many inputs test how the scheduler handles configuration errors, so force the change.
       admin.apply(
-          DocumentChanges.load(ConfigurationFiles.of(source)),
+          DocumentChanges.load(
+              new ConfigurationFiles(source.name(), List.of(source), List.of(), false)),
           ChangeOptions.DEFAULT.withForce(true));
     } catch (AdminException e) {
       return e.getMessage();

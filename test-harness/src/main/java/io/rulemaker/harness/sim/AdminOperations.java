@@ -246,7 +246,7 @@ final class AdminOperations {
         1,
         t ->
             DocumentChanges.load(
-                ConfigurationFiles.of(
+                files(
                     new ConfigurationSource(
                         "new.crm",
                         "primitive q" + t.number() + " ocf:sim:Dummy op monitor interval=10s"))));
@@ -337,11 +337,11 @@ final class AdminOperations {
   }
 
   private static Change replace(ResourceEdits.Kind kind, Targets t) {
-    return DocumentChanges.replace(ConfigurationFiles.of(edited(kind, t)));
+    return DocumentChanges.replace(files(edited(kind, t)));
   }
 
   private static Change load(Element object) {
-    return DocumentChanges.load(ConfigurationFiles.of(source(object)));
+    return DocumentChanges.load(files(source(object)));
   }
 
   private static Change requestRole(Targets t, String role) {
@@ -409,5 +409,9 @@ final class AdminOperations {
   /** Returns a map with one entry, whose value may be null. */
   private static Map<String, String> entry(String name, String value) {
     return Collections.singletonMap(name, value);
+  }
+
+  private static ConfigurationFiles files(ConfigurationSource source) {
+    return new ConfigurationFiles(source.name(), List.of(source), List.of(), false);
   }
 }

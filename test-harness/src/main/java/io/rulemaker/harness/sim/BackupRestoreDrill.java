@@ -66,7 +66,7 @@ record BackupRestoreDrill(
     cluster.trace().log("world", () -> "all members are restored from the backup");
     cluster.all().forEach(machine -> machine.powerOff("its disk is replaced"));
     cluster.machines().forEach(member -> member.disk().replace(document));
-    operator.acknowledged().retainAll(CibQueries.markers(document.cib()));
+    operator.acknowledged().retainAll(RunQueries.markers(document.cib()));
     safety.forgetTerms();
     cluster.pass(10_000);
     cluster.all().forEach(cluster::boot);

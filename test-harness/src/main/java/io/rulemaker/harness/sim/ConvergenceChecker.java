@@ -171,7 +171,7 @@ final class ConvergenceChecker {
       if (last == null || last.term() != leading().term()) {
         return executor.name() + " receives no state from the leader";
       }
-      if (!CibQueries.hasNode(leading().cib(), executor.name())) {
+      if (!RunQueries.hasNode(leading().cib(), executor.name())) {
         return executor.name() + " is not in the configuration";
       }
     }
@@ -192,25 +192,25 @@ final class ConvergenceChecker {
     Reply.State leading = leading();
     // Even the leader answers queries from its replica, so compare with the controller's original.
     Element original = cluster.machine(leading.node()).service().workingCib().orElseThrow();
-    String configuration = CibQueries.text(original);
-    String status = CibQueries.status(original);
+    String configuration = RunQueries.text(original);
+    String status = RunQueries.status(original);
     for (Reply.State state : states) {
-      if (!configuration.equals(CibQueries.text(state.cib()))) {
+      if (!configuration.equals(RunQueries.text(state.cib()))) {
         return "%s and %s have different configurations: %s"
             .formatted(
                 leading.node(),
                 state.node(),
-                difference(configuration, CibQueries.text(state.cib())));
+                difference(configuration, RunQueries.text(state.cib())));
       }
-      if (!status.equals(CibQueries.status(state.cib()))) {
+      if (!status.equals(RunQueries.status(state.cib()))) {
         return "%s and %s have different node states: %s"
             .formatted(
-                leading.node(), state.node(), difference(status, CibQueries.status(state.cib())));
+                leading.node(), state.node(), difference(status, RunQueries.status(state.cib())));
       }
     }
     for (SimulatedMachine machine : cluster.machines()) {
       Element stored = machine.disk().durable().cib();
-      if (stored == null || !configuration.equals(CibQueries.text(stored))) {
+      if (stored == null || !configuration.equals(RunQueries.text(stored))) {
         return "the disk of " + machine.name() + " has a different configuration";
       }
     }
@@ -335,7 +335,7 @@ final class ConvergenceChecker {
    */
   void inspect() {
     Element cib = states.get(0).cib();
-    Set<String> lost = operator.lost(CibQueries.markers(cib));
+    Set<String> lost = operator.lost(RunQueries.markers(cib));
     if (!lost.isEmpty()) {
       throw new InvariantViolation("acknowledged changes were lost: " + lost);
     }

@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedNetwork;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -83,7 +84,7 @@ final class LivenessChecker implements Watcher {
   /** Returns whether a host is not frozen and is connected to at least one healthy member. */
   private boolean isReachable(String host) {
     return !cluster.machine(host).isFrozen()
-        && core.stream().anyMatch(healthy -> cluster.network().areConnected(healthy.name(), host));
+        && core.stream().anyMatch(healthy -> areConnected(healthy.name(), host));
   }
 
   /**
@@ -135,5 +136,11 @@ final class LivenessChecker implements Watcher {
       throw new InvariantViolation(
           node + " " + what + " although it is a healthy member of a healthy quorum");
     }
+  }
+
+  /** Returns whether two machines can exchange messages in both directions. */
+  private boolean areConnected(String one, String other) {
+    SimulatedNetwork network = cluster.network();
+    return one.equals(other) || !(network.isCut(one, other) || network.isCut(other, one));
   }
 }

@@ -73,7 +73,7 @@ record RecordingFuzzer(
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
       Path file = directory.file("fuzzed.jsonl");
       try (RecordingWriter writer =
-          RecordingWriter.create(
+          new RecordingWriter(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "odd", "", ""))) {
         writer.write("n1", corrupted);
       }

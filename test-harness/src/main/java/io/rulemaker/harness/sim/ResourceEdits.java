@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
-import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import java.util.List;
 
@@ -46,7 +45,7 @@ final class ResourceEdits {
       case RECLONE -> edits.reclone();
     }
     String node = targets.anyNode();
-    if (targets.coin() && CibQueries.hasNode(targets.cib(), node)) {
+    if (targets.coin() && RunQueries.hasNode(targets.cib(), node)) {
       Element parent = edits.primitive.parent();
       edits.edit.move(parent == edits.resources ? targets.service() : parent.id(), node);
     }

@@ -200,8 +200,7 @@ final class ServiceTruth implements Watcher {
   private boolean cannotReport(String node) {
     return cluster.network().isCut()
         && cluster.all().stream().anyMatch(each -> !each.votes() && each.name().equals(node))
-        && cluster.machines().stream()
-            .anyMatch(member -> cluster.network().canOnlySend(node, member.name()));
+        && cluster.machines().stream().anyMatch(member -> canOnlySend(node, member.name()));
   }
 
   /** Records a live migration that the target has not confirmed yet. */
@@ -355,5 +354,10 @@ final class ServiceTruth implements Watcher {
         .filter(period -> period.state() == state)
         .mapToLong(Period::ms)
         .sum();
+  }
+
+  /** Returns whether a machine can send messages to another one, but receives none from it. */
+  private boolean canOnlySend(String from, String to) {
+    return !cluster.network().isCut(from, to) && cluster.network().isCut(to, from);
   }
 }

@@ -177,8 +177,8 @@ final class SimulatedOperator {
     String node = random.pick(cluster.all()).name();
     queryState(
         state -> {
-          List<String> resources = CibQueries.movableResources(state.cib());
-          if (!resources.isEmpty() && CibQueries.hasNode(state.cib(), node)) {
+          List<String> resources = RunQueries.movableResources(state.cib());
+          if (!resources.isEmpty() && RunQueries.hasNode(state.cib(), node)) {
             String resource = random.pick(resources);
             if (random.percent(60)) {
               change(state, "move " + resource, edit -> edit.move(resource, node));
@@ -216,7 +216,7 @@ final class SimulatedOperator {
   private void deleteResource() {
     queryState(
         state -> {
-          List<String> resources = new ArrayList<>(CibQueries.movableResources(state.cib()));
+          List<String> resources = new ArrayList<>(RunQueries.movableResources(state.cib()));
           if (resources.size() > 1) {
             String resource = random.pick(resources);
             change(state, "delete " + resource, edit -> edit.delete(resource));
@@ -228,7 +228,7 @@ final class SimulatedOperator {
     String node = random.pick(cluster.all()).name();
     queryState(
         state -> {
-          if (CibQueries.hasNode(state.cib(), node)) {
+          if (RunQueries.hasNode(state.cib(), node)) {
             change(state, "standby " + node, edit -> edit.nodeAttribute(node, "standby", "on"));
           }
         });
@@ -263,11 +263,11 @@ final class SimulatedOperator {
 
   private void undo(Element cib, ConfigurationEdit edit) throws EditException {
     for (SimulatedMachine machine : cluster.all()) {
-      if (CibQueries.hasNode(cib, machine.name())) {
+      if (RunQueries.hasNode(cib, machine.name())) {
         edit.nodeAttribute(machine.name(), "standby", null);
       }
     }
-    for (String resource : CibQueries.movableResources(cib)) {
+    for (String resource : RunQueries.movableResources(cib)) {
       edit.clear(resource, null);
     }
   }
@@ -386,8 +386,8 @@ final class SimulatedOperator {
       Element base,
       Command.ChangeConfiguration change,
       Consumer<Reply> then) {
-    String marker = CibQueries.MARKER_PREFIX + ++changes;
-    Set<String> markers = CibQueries.markers(base);
+    String marker = RunQueries.MARKER_PREFIX + ++changes;
+    Set<String> markers = RunQueries.markers(base);
     markers.add(marker);
     ConfigurationTree tree = new ConfigurationTree(change.configuration());
     Element options = change.configuration().getOrCreateChild("crm_config");
@@ -445,7 +445,7 @@ final class SimulatedOperator {
       // Also treat the change as unreplicated if the members are not yet reliably connected.
       if (isPeer && (!has(other, marker) || !cluster.isFullyConnected())) {
         String otherRun = other.serves() ? other.service().instance() : null;
-        Set<String> base = CibQueries.markers(writer.disk().durable().cib());
+        Set<String> base = RunQueries.markers(writer.disk().durable().cib());
         unreplicatedChanges.put(
             marker, new UnreplicatedChange(writer.service().instance(), otherRun, base));
       }
@@ -454,7 +454,7 @@ final class SimulatedOperator {
 
   private static boolean has(SimulatedMachine member, String marker) {
     MemberDocument stored = member.disk().durable();
-    return stored != null && CibQueries.markers(stored.cib()).contains(marker);
+    return stored != null && RunQueries.markers(stored.cib()).contains(marker);
   }
 
   /** Sends a command to a random running node, if there is one. */

@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.harness.generate.SmallClusters;
-import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 
@@ -62,7 +61,7 @@ final class SoakConfiguration {
     configuration.child("resources").removeChildren(any -> true);
     configuration.getOrCreateChild("constraints").removeChildren(any -> true);
     for (Element properties : configuration.childrenOf("crm_config")) {
-      properties.removeChildren(pair -> pair.get("name", "").startsWith(CibQueries.MARKER_PREFIX));
+      properties.removeChildren(pair -> pair.get("name", "").startsWith(RunQueries.MARKER_PREFIX));
     }
     try {
       String property = "property " + LossDetection.PROPERTY + "=" + timeout + "\n";

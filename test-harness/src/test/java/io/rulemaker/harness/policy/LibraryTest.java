@@ -44,7 +44,7 @@ class LibraryTest {
         UserPolicies.compile(PolicySource.read(List.of(directory.resolve("policy.drl"))));
     assertEquals(List.of(), user.warnings());
     for (PolicyTestFile.Outcome outcome :
-        PolicyTestFile.read(directory.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
+        new PolicyTestFile(directory.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
       assertEquals(List.of(), outcome.failures(), outcome.name());
     }
     ReplayResult result =
@@ -69,7 +69,7 @@ class LibraryTest {
     assertTrue(sources.size() > policies().count());
     PolicySet together = PolicySet.of(sources);
     for (Path directory : policies().toList()) {
-      PolicyTestFile tests = PolicyTestFile.read(directory.resolve("tests.yaml"));
+      PolicyTestFile tests = new PolicyTestFile(directory.resolve("tests.yaml"));
       for (PolicyTestFile.Outcome outcome : tests.run(together)) {
         // The other files may draw conclusions that a case forbids.
         List<String> failures =

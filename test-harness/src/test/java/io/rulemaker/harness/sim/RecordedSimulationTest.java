@@ -49,7 +49,7 @@ class RecordedSimulationTest {
     for (int seed = 1; seed <= SEEDS; seed++) {
       Path file = directory.resolve(seed + (seed % 2 == 0 ? ".jsonl" : ".jsonl.gz"));
       try (RecordingWriter writer =
-          RecordingWriter.create(
+          new RecordingWriter(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "simulated", "", "a test"))) {
         new RecordedCluster(seed, writer).simulate();
       }

@@ -1,5 +1,7 @@
 package io.rulemaker.transport.identity;
 
+import static com.google.common.primitives.Bytes.concat;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -9,18 +11,6 @@ public final class Bytes {
 
   public static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  public static byte[] concat(byte[]... parts) {
-    int length = 0;
-    for (byte[] part : parts) {
-      length += part.length;
-    }
-    ByteBuffer all = ByteBuffer.allocate(length);
-    for (byte[] part : parts) {
-      all.put(part);
-    }
-    return all.array();
   }
 
   /** Prefixes a field of less than 64 KiB with its length. */

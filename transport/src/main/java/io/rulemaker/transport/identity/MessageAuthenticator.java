@@ -1,12 +1,13 @@
 package io.rulemaker.transport.identity;
 
-import static io.rulemaker.transport.identity.Bytes.concat;
+import static com.google.common.primitives.Bytes.concat;
 import static io.rulemaker.transport.identity.Bytes.readWithLength;
 import static io.rulemaker.transport.identity.Bytes.rest;
 import static io.rulemaker.transport.identity.Bytes.utf8;
 import static io.rulemaker.transport.identity.Bytes.withLength;
 
 import com.fasterxml.jackson.databind.util.LRUMap;
+import com.google.common.primitives.Longs;
 import io.rulemaker.transport.Hmac;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -65,7 +66,7 @@ public final class MessageAuthenticator {
         .filter(EnrolledKey::isValid)
         .flatMap(
             entry -> {
-              byte[] receiver = ByteBuffer.allocate(Long.BYTES).putLong(entry.key().id()).array();
+              byte[] receiver = Longs.toByteArray(entry.key().id());
               ByteBuffer header = ByteBuffer.wrap(concat(header(own, renewals()), receiver));
               return derive(own, entry.key()).map(pair -> new Secret(header, pair.outbound()));
             });
@@ -161,21 +162,12 @@ public final class MessageAuthenticator {
       }
       byte[] proof = readWithLength(in);
       byte[] body = rest(in);
-      boolean valid = isValidSignature(sender, signedContent(peer, purpose, body), proof);
-      return valid ? Optional.of(body) : Optional.empty();
-    } catch (BufferUnderflowException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static boolean isValidSignature(PublicNodeKey key, byte[] content, byte[] proof) {
-    try {
       Signature signature = Signature.getInstance(SIGNATURE);
-      signature.initVerify(key.decode());
-      signature.update(content);
-      return signature.verify(proof);
-    } catch (GeneralSecurityException e) {
-      return false;
+      signature.initVerify(sender.decode());
+      signature.update(signedContent(peer, purpose, body));
+      return signature.verify(proof) ? Optional.of(body) : Optional.empty();
+    } catch (BufferUnderflowException | GeneralSecurityException e) {
+      return Optional.empty();
     }
   }
 
@@ -189,7 +181,7 @@ public final class MessageAuthenticator {
   }
 
   private static byte[] header(NodeKey own, int certificates) {
-    byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(own.publicKey().id()).array();
+    byte[] id = Longs.toByteArray(own.publicKey().id());
     List<X509Certificate> chain = own.chain();
     return concat(
         id, withLength(NodeKey.encode(chain.subList(0, Math.min(certificates, chain.size())))));

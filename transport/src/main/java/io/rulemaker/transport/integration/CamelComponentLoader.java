@@ -1,7 +1,7 @@
 package io.rulemaker.transport.integration;
 
+import io.rulemaker.common.process.ConfinedJvm;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ public final class CamelComponentLoader {
         for (Path jar : jars()) {
           urls.add(jar.toUri().toURL());
         }
-      } catch (IOException | URISyntaxException e) {
+      } catch (IOException e) {
         throw new IllegalStateException("cannot locate the integration components: " + e, e);
       }
       loader =
@@ -43,9 +43,8 @@ public final class CamelComponentLoader {
    * Finds the component jars relative to the location of this class, in an installation or a build
    * directory.
    */
-  private static List<Path> jars() throws IOException, URISyntaxException {
-    URL source = CamelComponentLoader.class.getProtectionDomain().getCodeSource().getLocation();
-    Path self = Path.of(source.toURI());
+  private static List<Path> jars() throws IOException {
+    Path self = ConfinedJvm.location(CamelComponentLoader.class);
     Path installed = self.resolveSibling("../integrations").normalize();
     if (Files.isDirectory(installed)) {
       try (Stream<Path> files = Files.list(installed)) {

@@ -22,6 +22,7 @@ import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.support.PluginHelper;
+import org.apache.camel.util.function.ThrowingRunnable;
 
 /**
  * Connects the cluster to one external system through a dedicated Camel route. Only one thread may
@@ -105,12 +106,8 @@ public final class IntegrationLink implements AutoCloseable {
     }
   }
 
-  private interface Work {
-    void run() throws Exception;
-  }
-
   /** Runs a task with the context class loader that the components' libraries require. */
-  private void withComponents(Work work) throws IOException {
+  private void withComponents(ThrowingRunnable<Exception> work) throws IOException {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(components);
     try {

@@ -1,5 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
+import static com.google.common.primitives.Bytes.concat;
+
 import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.transport.identity.Bytes;
@@ -28,6 +30,6 @@ record Frame(byte[] tag, byte[] body) {
   }
 
   byte[] bytes() {
-    return Bytes.concat(new byte[] {(byte) FORMAT.number()}, Bytes.withLength(tag), body);
+    return concat(new byte[] {(byte) FORMAT.number()}, Bytes.withLength(tag), body);
   }
 }

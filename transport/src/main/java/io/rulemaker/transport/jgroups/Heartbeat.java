@@ -1,7 +1,8 @@
 package io.rulemaker.transport.jgroups;
 
+import static com.google.common.primitives.Bytes.concat;
+
 import io.rulemaker.cib.value.FormatVersion;
-import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -34,7 +35,7 @@ record Heartbeat(long pairId, int link, boolean response, long stampMs) {
   /** Returns the datagram for a node; empty if that node has no valid key. */
   Optional<byte[]> datagram(MessageAuthenticator authenticator, String receiver) {
     byte[] fields = fields();
-    return authenticator.tag(receiver, PURPOSE, fields).map(tag -> Bytes.concat(fields, tag));
+    return authenticator.tag(receiver, PURPOSE, fields).map(tag -> concat(fields, tag));
   }
 
   boolean isAuthentic(MessageAuthenticator authenticator, String sender, byte[] tag) {

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
+import org.apache.camel.util.function.ThrowingRunnable;
 import org.jgroups.Address;
 
 /** Records why the last attempt to reach a member on each link failed, for display to operators. */
@@ -19,12 +20,7 @@ final class LinkFailures {
 
   private record LinkId(Address member, int link) {}
 
-  /** A send attempt, which fails if the other host is unreachable. */
-  interface Attempt {
-    void run() throws Exception; // JGroups declares the generic Exception.
-  }
-
-  void record(Address member, int link, Attempt attempt) throws Exception {
+  void record(Address member, int link, ThrowingRunnable<Exception> attempt) throws Exception {
     try {
       attempt.run();
     } catch (Exception e) { // JGroups declares the generic Exception.

@@ -42,7 +42,7 @@ final class LinkServers {
     BindException failure = null;
     for (int link = 0; link < own.size(); link++) {
       try {
-        open(link);
+        servers.set(link, factory.create(link));
       } catch (BindException e) {
         failure = e;
         if (own.size() > 1) {
@@ -57,10 +57,6 @@ final class LinkServers {
 
   private List<LinkServer> bound() {
     return IntStream.range(0, own.size()).mapToObj(servers::get).filter(Objects::nonNull).toList();
-  }
-
-  private void open(int link) throws Exception {
-    servers.set(link, factory.create(link));
   }
 
   private void logBindFailure(int link, Exception cause) {
@@ -87,7 +83,7 @@ final class LinkServers {
     for (int link = 0; running && link < own.size(); link++) {
       if (servers.get(link) == null) {
         try {
-          open(link);
+          servers.set(link, factory.create(link));
           servers.get(link).start();
           failureLogged[link] = false;
           LOG.info("Link {}: now listening on '{}'", link, Addresses.text(own.get(link)));

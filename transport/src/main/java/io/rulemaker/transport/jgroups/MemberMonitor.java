@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Event;
@@ -18,7 +19,7 @@ import org.jgroups.util.MessageBatch;
 import org.jgroups.util.UUID;
 
 /** Lets the {@link FailureDetector} watch the members of the view, and excludes the lost ones. */
-final class MemberMonitor extends Protocol implements RedundantTransport.Listener {
+final class MemberMonitor extends Protocol {
   private static final byte[] REQUEST = {1};
   private static final byte[] RESPONSE = {};
 
@@ -37,7 +38,7 @@ final class MemberMonitor extends Protocol implements RedundantTransport.Listene
     this.grace = grace;
     // JGroups looks up message headers by protocol ID.
     setId(ClassConfigurator.getProtocolId(FD_ALL3.class));
-    transport.setListener(this);
+    transport.setMonitor(this);
   }
 
   private final class Member implements FailureDetector.Peer {
@@ -122,20 +123,11 @@ final class MemberMonitor extends Protocol implements RedundantTransport.Listene
         .forEach(address -> members.computeIfAbsent(address, Member::new));
   }
 
-  @Override
-  public void dataReceived(Address identity, int link) {
+  /** Applies an action to the watch of each member with the given physical address. */
+  void forWatches(Address identity, Consumer<FailureDetector.Watch> action) {
     for (Member member : members.values()) {
       if (member.identity.equals(identity)) {
-        member.watch.dataReceived(link);
-      }
-    }
-  }
-
-  @Override
-  public void connected(Address identity, int link) {
-    for (Member member : members.values()) {
-      if (member.identity.equals(identity)) {
-        member.watch.connected(link);
+        action.accept(member.watch);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.transport.identity.Bytes;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,14 +20,10 @@ final class NodeAddress {
   private NodeAddress() {}
 
   static Address of(String node, List<InetSocketAddress> addresses) {
-    ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
+    ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, Bytes.utf8(node));
     List<String> texts = addresses.stream().map(Addresses::text).toList();
-    address.put(LINKS, bytes(String.join(",", texts)));
+    address.put(LINKS, Bytes.utf8(String.join(",", texts)));
     return address;
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private static String text(Address address, String key) {

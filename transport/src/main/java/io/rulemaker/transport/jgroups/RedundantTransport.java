@@ -44,14 +44,7 @@ class RedundantTransport extends BasicTCP {
   private final Map<Address, Integer> activeLinks = new ConcurrentHashMap<>();
 
   private volatile Set<Address> latest = Set.of();
-  private Listener listener;
-
-  /** Observes the connections. Nodes are given by their {@link LinkDirectory#identity}. */
-  interface Listener {
-    void connected(Address identity, int link);
-
-    void dataReceived(Address identity, int link);
-  }
+  private MemberMonitor monitor;
 
   RedundantTransport(List<InetSocketAddress> own, LinkDirectory directory, LinkFailures failures) {
     this.own = List.copyOf(own);
@@ -63,8 +56,8 @@ class RedundantTransport extends BasicTCP {
   }
 
   /** Sets the listener, before the transport starts. */
-  void setListener(Listener listener) {
-    this.listener = listener;
+  void setMonitor(MemberMonitor monitor) {
+    this.monitor = monitor;
   }
 
   int linkCount() {
@@ -198,11 +191,11 @@ class RedundantTransport extends BasicTCP {
 
   void dataReceived(Address identity, int link) {
     activeLinks.put(identity, link);
-    listener.dataReceived(identity, link);
+    monitor.forWatches(identity, watch -> watch.dataReceived(link));
   }
 
   void connected(Address identity, int link) {
-    listener.connected(identity, link);
+    monitor.forWatches(identity, watch -> watch.connected(link));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import com.google.common.base.Throwables;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
@@ -76,7 +77,7 @@ final class BrokerErrors {
 
   private static String describe(KafkaSettings settings, Throwable cause, AclOperation operation) {
     String message = firstLine(cause);
-    String detail = firstLine(last(cause));
+    String detail = firstLine(Throwables.getRootCause(cause));
     if (cause instanceof TimeoutException) {
       return new BrokerProbe(settings).diagnose();
     } else if (isUnresolved(cause)) {
@@ -111,14 +112,6 @@ final class BrokerErrors {
             ? forbidden.unauthorizedTopics()
             : Set.of(settings.prefix() + "*");
     return permissions.describeMissingTopicAcls(Set.of(operation), topics);
-  }
-
-  private static Throwable last(Throwable cause) {
-    Throwable last = cause;
-    while (last.getCause() != null) {
-      last = last.getCause();
-    }
-    return last;
   }
 
   private static String firstLine(Throwable cause) {

@@ -1,10 +1,11 @@
 package io.rulemaker.transport.kafka;
 
+import static com.google.common.primitives.Bytes.concat;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.rulemaker.transport.MemberChannel.Arrival;
-import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.PublicNodeKey;
 import io.rulemaker.transport.kafka.HeartbeatChain.Link;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
@@ -90,7 +91,7 @@ final class EncryptedRecordCodec {
   /** Creates a heartbeat record for the presence topic. */
   synchronized ProducerRecord<byte[], byte[]> presence(Presence presence) {
     Label label = new Label(PRESENCE, settings.node(), instance, "", "", ++heartbeatsWritten);
-    byte[] body = Bytes.concat(bytes(presence), chain.nextToken(presence));
+    byte[] body = concat(bytes(presence), chain.nextToken(presence));
     return record(settings.presenceTopic(), 0, label, cipher.sign(label, body));
   }
 

@@ -1,9 +1,9 @@
 package io.rulemaker.transport.kafka;
 
+import com.google.common.base.CaseFormat;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -107,11 +107,7 @@ record KafkaAclChecker(KafkaSettings settings) {
 
   /** Returns an operation's name as Kafka's tools spell it, such as {@code DescribeConfigs}. */
   private static String toolName(AclOperation operation) {
-    StringBuilder toolName = new StringBuilder();
-    for (String part : operation.name().split("_")) {
-      toolName.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
-    }
-    return toolName.toString();
+    return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, operation.name());
   }
 
   /** Returns this node's Kafka principal, or a placeholder if no user name is configured. */

@@ -257,7 +257,7 @@ public final class KafkaChannel implements MemberChannel {
   private void checkView(long now) {
     // After connecting, wait for the other members' heartbeats; otherwise each member would see
     // only itself.
-    if (now - openedNs < nanos(3 * settings.heartbeatMs())) {
+    if (now - openedNs < TimeUnit.MILLISECONDS.toNanos(3L * settings.heartbeatMs())) {
       return;
     }
     if (silence.ms() > settings.silenceLimitMs()) {
@@ -269,10 +269,6 @@ public final class KafkaChannel implements MemberChannel {
         && views.view().members().size() > 1) {
       outranked("its heartbeats timed out, so the other members consider it lost");
     }
-  }
-
-  private static long nanos(int ms) {
-    return TimeUnit.MILLISECONDS.toNanos(ms);
   }
 
   @Override

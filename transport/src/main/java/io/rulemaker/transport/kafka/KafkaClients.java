@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import com.google.common.collect.Iterables;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -136,12 +136,7 @@ final class KafkaClients {
   }
 
   private static boolean hasBrokerTimestamps(ConsumerRecords<byte[], byte[]> arrived) {
-    for (ConsumerRecord<byte[], byte[]> record : arrived) {
-      if (record.timestampType() != TimestampType.LOG_APPEND_TIME) {
-        return false;
-      }
-    }
-    return true;
+    return Iterables.all(arrived, each -> each.timestampType() == TimestampType.LOG_APPEND_TIME);
   }
 
   /** Checks the consumer's cached metadata, which it refreshes when a read fails. */

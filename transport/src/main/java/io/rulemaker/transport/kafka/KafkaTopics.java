@@ -175,11 +175,8 @@ final class KafkaTopics {
   }
 
   private static Map<String, String> required() {
-    Map<String, String> required = new TreeMap<>();
-    required.put("cleanup.policy", "delete");
     // Use broker timestamps, so that the times being compared come from one clock.
-    required.put(TIMESTAMP_TYPE, "LogAppendTime");
-    return required;
+    return new TreeMap<>(Map.of("cleanup.policy", "delete", TIMESTAMP_TYPE, "LogAppendTime"));
   }
 
   private List<String> names() {

@@ -4,6 +4,7 @@ import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -130,44 +131,31 @@ final class PresencePublisher implements AutoCloseable {
     Presence presence =
         new Presence(settings.node(), instance, ownRank, leaving, settings.executor(), after);
     if (settings.executor()) {
-      write(records.executorPresence(presence), ownRank < 0);
+      send(records.executorPresence(presence), metadata -> onAcknowledged(metadata, ownRank < 0));
       return;
     }
-    write(records.presence(presence), false);
+    send(records.presence(presence), metadata -> rejected = false);
     if (executors.hasKnownNodes()) {
       // Also write to the executors' topic, so that its readers can distinguish failed executors
       // from a broker outage.
-      write(records.executorPresence(presence), false);
+      send(records.executorPresence(presence), metadata -> rejected = false);
     }
   }
 
   /** Writes a key announcement. It does not count as a heartbeat. */
   void announce(byte[] announcement) {
-    try {
-      producer.send(
-          records.announcement(announcement),
-          (metadata, failure) -> {
-            if (failure != null) {
-              logWriteFailure(failure);
-            }
-          });
-    } catch (KafkaException e) {
-      logWriteFailure(e);
-    }
+    send(records.announcement(announcement), metadata -> {});
   }
 
-  private void write(ProducerRecord<byte[], byte[]> record, boolean joins) {
+  private void send(ProducerRecord<byte[], byte[]> record, Consumer<RecordMetadata> onWritten) {
     try {
       producer.send(
           record,
           (metadata, failure) -> {
             if (failure != null) {
               logWriteFailure(failure);
-              return;
-            }
-            rejected = false;
-            if (settings.executor()) {
-              onAcknowledged(metadata, joins);
+            } else {
+              onWritten.accept(metadata);
             }
           });
     } catch (KafkaException e) {
@@ -177,6 +165,7 @@ final class PresencePublisher implements AutoCloseable {
 
   /** Handles an acknowledged record; called in record order. */
   private void onAcknowledged(RecordMetadata metadata, boolean joins) {
+    rejected = false;
     acknowledged.run();
     lastWrittenOffset = metadata.hasOffset() ? metadata.offset() : lastWrittenOffset;
     if (joins) {

@@ -1,5 +1,7 @@
 package io.rulemaker.transport.kafka;
 
+import static com.google.common.primitives.Bytes.concat;
+
 import com.fasterxml.jackson.databind.util.LRUMap;
 import io.rulemaker.controller.Members;
 import io.rulemaker.transport.Hmac;
@@ -108,7 +110,7 @@ final class RecordCipher {
     }
     try {
       byte[] encrypted = apply(Cipher.ENCRYPT_MODE, secret.key(), label, plain);
-      return Optional.of(Bytes.concat(secret.header().array(), encrypted));
+      return Optional.of(concat(secret.header().array(), encrypted));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt a record", e);
     }

@@ -10,12 +10,12 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -40,7 +40,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     return new WitnessAddress(address.host(), address.port(), parts.length == 1 ? null : parts[1]);
   }
 
-  public static String fingerprint(X509Certificate certificate) {
+  public static String fingerprint(Certificate certificate) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
       return HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
@@ -52,7 +52,8 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   /** Fetches the witness's certificate, and returns this address with its fingerprint. */
   public WitnessAddress lookUp(int timeoutMs) throws IOException {
     try (SSLSocket socket = connect(PeerTls.context(this::check), timeoutMs)) {
-      return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
+      return new WitnessAddress(
+          host, port, fingerprint(socket.getSession().getPeerCertificates()[0]));
     }
   }
 
@@ -75,11 +76,6 @@ public record WitnessAddress(String host, int port, String fingerprint) {
       socket.close();
       throw e;
     }
-  }
-
-  private static X509Certificate peerCertificate(SSLSocket socket)
-      throws SSLPeerUnverifiedException {
-    return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }
 
   /** Describes why a witness is unreachable and how to fix it. */

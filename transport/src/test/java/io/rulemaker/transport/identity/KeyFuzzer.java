@@ -1,5 +1,6 @@
 package io.rulemaker.transport.identity;
 
+import static com.google.common.primitives.Bytes.concat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +20,7 @@ class KeyFuzzer {
     byte[] certificates = Arrays.copyOf(data, Math.min(data.length, Character.MAX_VALUE));
     byte[] unknownKey = new byte[Long.BYTES];
     byte[] message =
-        Bytes.concat(unknownKey, Bytes.withLength(certificates), Bytes.withLength(new byte[0]));
+        concat(unknownKey, Bytes.withLength(certificates), Bytes.withLength(new byte[0]));
     KeyList before = READER.list();
 
     assertTrue(new MessageAuthenticator(READER).verify("a", "keys", message).isEmpty());

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import static com.google.common.primitives.Bytes.concat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -80,8 +81,8 @@ class EncryptedRecordCodecTest {
     byte[] wrong = x.tagForMembers(new RecordCipher.Label("other", "x", "x1", "", "", 1), ACTION);
     byte[] tags = Arrays.copyOfRange(right, Bytes.withLength(ACTION).length, right.length);
 
-    assertTrue(reader.verifyTag(label, Bytes.concat(right, tags)).isPresent());
-    assertTrue(reader.verifyTag(label, Bytes.concat(wrong, tags)).isEmpty());
+    assertTrue(reader.verifyTag(label, concat(right, tags)).isPresent());
+    assertTrue(reader.verifyTag(label, concat(wrong, tags)).isEmpty());
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -231,12 +232,8 @@ final class Invitation implements AutoCloseable {
    * or null if no code matches.
    */
   private synchronized Offer redeem(byte[] secret) {
-    for (JoinCode code : codes.keySet()) {
-      if (code.admits(secret)) {
-        return codes.remove(code);
-      }
-    }
-    return null;
+    Optional<JoinCode> code = codes.keySet().stream().filter(it -> it.admits(secret)).findFirst();
+    return code.map(codes::remove).orElse(null);
   }
 
   @Override

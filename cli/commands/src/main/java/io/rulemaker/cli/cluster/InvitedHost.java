@@ -1,11 +1,11 @@
 package io.rulemaker.cli.cluster;
 
+import static com.google.common.primitives.Bytes.concat;
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.transport.PeerTls;
-import io.rulemaker.transport.identity.Bytes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -60,7 +60,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
 
   static byte[] request(JoinCode code, PublicKey key) {
     byte[] version = {(byte) Invitation.FORMAT.number()};
-    return Bytes.concat(version, code.secret(), key.getEncoded());
+    return concat(version, code.secret(), key.getEncoded());
   }
 
   static Invitation.Welcome parse(byte[] response) throws IOException {

@@ -1,8 +1,8 @@
 package io.rulemaker.cli.cluster;
 
+import static com.google.common.primitives.Bytes.concat;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
-import io.rulemaker.transport.identity.Bytes;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -67,7 +67,7 @@ record JoinCode(byte[] certificate, byte[] secret) {
   /** Returns the code in groups of four characters. */
   @Override
   public String toString() {
-    String digits = new BigInteger(1, Bytes.concat(certificate, secret)).toString(RADIX);
+    String digits = new BigInteger(1, concat(certificate, secret)).toString(RADIX);
     String padded = "0".repeat(CHARACTERS - digits.length()) + digits;
     return padded.replaceAll("(.{4})(?!$)", "$1-");
   }

@@ -11,9 +11,9 @@ import picocli.CommandLine.Spec;
 
 /** A mixin that rejects options that a command would otherwise have to ignore. */
 @Command
-public final class OptionChecks {
+public class OptionChecks {
   @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  protected CommandSpec command;
 
   /** Fails if more than one of the options is given. */
   public void exclusive(String... options) {
@@ -47,31 +47,11 @@ public final class OptionChecks {
     }
   }
 
-  /** Fails if the value of one of the numeric options is less than {@code minimum}. */
-  public void atLeast(long minimum, String... options) {
-    for (String option : options) {
-      requireRange(option, minimum, Long.MAX_VALUE, "at least " + minimum);
-    }
-  }
-
-  /** Fails if the value of a numeric option is outside an inclusive range. */
-  public void between(long minimum, long maximum, String option) {
-    requireRange(option, minimum, maximum, minimum + " to " + maximum);
-  }
-
-  private void requireRange(String option, long minimum, long maximum, String expected) {
-    Number value = find(option).getValue();
-    if (value != null && (value.longValue() < minimum || value.longValue() > maximum)) {
-      throw new ParameterException(
-          command.commandLine(), "Invalid %s '%s': expected %s".formatted(option, value, expected));
-    }
-  }
-
   private boolean isGiven(String option) {
     return command.commandLine().getParseResult().hasMatchedOption(find(option));
   }
 
-  private OptionSpec find(String option) {
+  protected final OptionSpec find(String option) {
     return Objects.requireNonNull(command.findOption(option), option);
   }
 

@@ -10,6 +10,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.cluster.ClusterCommand;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.HostPort;
 import io.rulemaker.common.PrivateFiles;
@@ -25,7 +26,6 @@ import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.KeyList;
 import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -161,17 +161,15 @@ final class DemoFiles {
   }
 
   private Path install(String resource, String name) throws IOException {
-    try (InputStream template = DemoFiles.class.getResourceAsStream(resource)) {
-      String text = new String(template.readAllBytes(), UTF_8);
-      for (Map.Entry<String, String> value : values.entrySet()) {
-        text = text.replace("@" + value.getKey() + "@", value.getValue());
-      }
-      Files.createDirectories(file(name).getParent(), PrivateFiles.DIRECTORY_PERMISSIONS);
-      DurableFile.create(file(name), text.getBytes(UTF_8), DurableFile.Access.PRIVATE);
-      return Files.setPosixFilePermissions(
-          file(name),
-          PosixFilePermissions.fromString(text.startsWith("#!") ? "rwx------" : "rw-------"));
+    String text = BundledFiles.text(DemoFiles.class, resource);
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      text = text.replace("@" + value.getKey() + "@", value.getValue());
     }
+    Files.createDirectories(file(name).getParent(), PrivateFiles.DIRECTORY_PERMISSIONS);
+    DurableFile.create(file(name), text.getBytes(UTF_8), DurableFile.Access.PRIVATE);
+    return Files.setPosixFilePermissions(
+        file(name),
+        PosixFilePermissions.fromString(text.startsWith("#!") ? "rwx------" : "rw-------"));
   }
 
   private static String quoted(String shellWord) {

@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import static io.rulemaker.cib.integration.Integration.EVENT_FORMAT;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Throwables;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
 import io.rulemaker.agents.ResolvedSecrets;
@@ -112,10 +113,7 @@ public final class IntegrationCommand extends ClusterChangeCommand {
       link.open();
       link.send(text, new ObjectMapper().writeValueAsString(event));
     } catch (IOException e) {
-      Throwable cause = e;
-      while (cause.getCause() != null) {
-        cause = cause.getCause();
-      }
+      Throwable cause = Throwables.getRootCause(e);
       String detail = secrets.redact(String.valueOf(cause.getMessage()));
       throw UNAVAILABLE.exception(
           "Failed to send to integration '%s': %s%s",

@@ -89,7 +89,7 @@ public final class RecordCommand implements Callable<Integer> {
     session.output.rejectXml();
     Reply.State state = session.admin().state();
     Thread hook = new Thread(this::onShutdown, "record-shutdown");
-    try (RecordingWriter writer = RecordingWriter.create(file, header(state))) {
+    try (RecordingWriter writer = new RecordingWriter(file, header(state))) {
       Runtime.getRuntime().addShutdownHook(hook);
       session.output.progress("Recording to " + file + ". Press Ctrl-C to stop.");
       record(writer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs));

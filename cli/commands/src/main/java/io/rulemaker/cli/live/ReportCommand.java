@@ -23,6 +23,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -112,13 +113,8 @@ public final class ReportCommand implements Callable<Integer> {
   /** Returns the names of the connected members and of all other online nodes. */
   private List<String> hosts() {
     Reply.State state = session.admin().state();
-    List<String> hosts = new ArrayList<>(state.members());
-    for (Node node : Cibs.observe(state.cib()).nodes) {
-      if (node.online() && !hosts.contains(node.name)) {
-        hosts.add(node.name);
-      }
-    }
-    return hosts;
+    Stream<Node> online = Cibs.observe(state.cib()).nodes.stream().filter(Node::online);
+    return Stream.concat(state.members().stream(), online.map(n -> n.name)).distinct().toList();
   }
 
   /** Fetches a host's archive; returns null on success, or the reason for the failure. */

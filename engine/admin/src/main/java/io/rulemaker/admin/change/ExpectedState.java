@@ -161,12 +161,8 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
   }
 
   private static boolean shouldBeStopped(Resource resource) {
-    for (Resource r = resource; r != null; r = r.parent) {
-      if (r.config.requestedRole() == Role.STOPPED) {
-        return true;
-      }
-    }
-    return false;
+    return resource != null
+        && (resource.config.requestedRole() == Role.STOPPED || shouldBeStopped(resource.parent));
   }
 
   /**

@@ -54,11 +54,6 @@ public record ConfigurationFiles(
     return new ConfigurationFiles(names.get(0) + more, sources, policies, hasDirectory);
   }
 
-  /** Returns the files that consist of one source. */
-  public static ConfigurationFiles of(ConfigurationSource source) {
-    return new ConfigurationFiles(source.name(), List.of(source), List.of(), false);
-  }
-
   /**
    * Returns whether the files specify the set of policies. A crmsh file, or a CIB from another
    * program, cannot contain policies, so it does not show that they are unwanted.

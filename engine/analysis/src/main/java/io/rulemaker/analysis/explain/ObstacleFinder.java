@@ -120,11 +120,8 @@ final class ObstacleFinder {
             condition(
                 resource,
                 node,
-                "all instances that "
-                    + number
-                    + " of "
-                    + resource.id
-                    + " allows run on other nodes"));
+                "all instances that %s of %s allows run on other nodes"
+                    .formatted(number, resource.id)));
       }
       return;
     }
@@ -390,11 +387,9 @@ final class ObstacleFinder {
           + (isByName(by) ? "" : " or on a node with the same '" + by.attribute() + "'");
     }
     collect(primary, node, visited, obstacles);
-    return "it is colocated with"
-        + where
-        + ", which is "
-        + PlacementText.text(primary, places)
-        + comparison(by, places.keySet(), node);
+    return "it is colocated with%s, which is %s%s"
+        .formatted(
+            where, PlacementText.text(primary, places), comparison(by, places.keySet(), node));
   }
 
   /** Returns a clause with the attribute values that a colocation compares; empty for names. */

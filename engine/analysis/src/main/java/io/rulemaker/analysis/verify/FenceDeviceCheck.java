@@ -149,10 +149,8 @@ final class FenceDeviceCheck {
           cluster.document.section("resources"),
           "devices %s all unfence node '%s', but only one of them fences it"
               .formatted(paths, node.name),
-          "put them into one fencing level: fencing_topology "
-              + node.name
-              + ": "
-              + String.join(",", paths));
+          "put them into one fencing level: fencing_topology %s: %s"
+              .formatted(node.name, String.join(",", paths)));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Compares elements by meaning, ignoring the generated IDs of nested elements such as nvpairs. */
 final class SemanticComparison {
@@ -39,17 +40,10 @@ final class SemanticComparison {
   static boolean same(Element left, Element right) {
     List<Element> children = byTag(left);
     List<Element> others = byTag(right);
-    if (!left.is(right.name())
-        || children.size() != others.size()
-        || !attributes(left).equals(attributes(right))) {
-      return false;
-    }
-    for (int i = 0; i < children.size(); i++) {
-      if (!same(children.get(i), others.get(i))) {
-        return false;
-      }
-    }
-    return true;
+    return left.is(right.name())
+        && children.size() == others.size()
+        && attributes(left).equals(attributes(right))
+        && IntStream.range(0, children.size()).allMatch(i -> same(children.get(i), others.get(i)));
   }
 
   /**

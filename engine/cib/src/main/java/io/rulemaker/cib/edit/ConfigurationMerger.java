@@ -41,12 +41,8 @@ public final class ConfigurationMerger {
     }
     if (!old.is(incoming.name())) {
       throw EditException.exists(
-          "id '"
-              + incoming.id()
-              + "' is already used by "
-              + old
-              + "; choose another id for "
-              + incoming);
+          "id '%s' is already used by %s; choose another id for %s"
+              .formatted(incoming.id(), old, incoming));
     }
     if (OPTIONS.contains(incoming.name())
         && old.child("rule") == null

@@ -1,9 +1,9 @@
 package io.rulemaker.cib.value;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Reproduces the iteration order of a GLib hash table with string keys ({@code g_str_hash}) into
@@ -52,13 +52,7 @@ public final class HashOrder {
 
   private List<String> order(Iterable<String> keys) {
     keys.forEach(this::add);
-    List<String> order = new ArrayList<>();
-    for (String key : slots) {
-      if (key != null) {
-        order.add(key);
-      }
-    }
-    return order;
+    return Arrays.stream(slots).filter(Objects::nonNull).toList();
   }
 
   private void add(String key) {

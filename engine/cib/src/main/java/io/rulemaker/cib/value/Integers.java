@@ -41,6 +41,21 @@ public final class Integers {
     return text == null ? absent : Math.max(0, parse(text, 0));
   }
 
+  /** Parses an int that only whitespace may surround. Returns the default for any other text. */
+  public static int exact(String text, int otherwise) {
+    long value = exactLong(text, otherwise);
+    return value == (int) value ? (int) value : otherwise;
+  }
+
+  /** Like {@link #exact}, for a long. */
+  public static long exactLong(String text, long otherwise) {
+    try {
+      return text == null ? otherwise : Long.parseLong(text.trim());
+    } catch (NumberFormatException e) {
+      return otherwise;
+    }
+  }
+
   /** Clamps a value to the range of an int. */
   public static int limit(long value) {
     return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));

@@ -4,9 +4,9 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A POSIX extended regular expression from the configuration, with longest-match semantics.
@@ -120,10 +120,6 @@ public final class PosixPattern {
     if (!matcher.find()) {
       return null;
     }
-    List<String> groups = new ArrayList<>();
-    for (int i = 0; i <= matcher.groupCount(); i++) {
-      groups.add(matcher.group(i));
-    }
-    return groups;
+    return IntStream.rangeClosed(0, matcher.groupCount()).mapToObj(matcher::group).toList();
   }
 }

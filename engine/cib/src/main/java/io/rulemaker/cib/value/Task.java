@@ -63,7 +63,12 @@ public enum Task {
    * brain if another node still runs the resource.
    */
   public boolean isActivating() {
-    return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
+    return activatesLocally() || this == MIGRATE_TO;
+  }
+
+  /** Returns whether the task starts or promotes an instance on the node that runs it. */
+  public boolean activatesLocally() {
+    return this == START || this == PROMOTE || this == MIGRATE_FROM;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rulemaker.common.process;
 
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.compiler.DiskCache;
 import io.rulemaker.rules.compiler.PolicyArtifact;
@@ -98,9 +99,7 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler, AutoCloseab
 
   /** Starts the process for the next compilation in the background, to shorten its wait. */
   public void startEarly() {
-    Thread starter = new Thread(this::tryToStart, "compiler-starter");
-    starter.setDaemon(true);
-    starter.start();
+    DaemonThread.begin(this::tryToStart, "compiler-starter");
   }
 
   private synchronized void tryToStart() {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>It prints one line for each unavailable protection, and then {@link #CONFINED} or {@link
  * #UNAVAILABLE}.
  */
-final class Confinement {
+record Confinement(LibC libc) {
   static final String CONFINED = "confined";
   static final String UNAVAILABLE = "unavailable";
 
@@ -29,12 +29,6 @@ final class Confinement {
   private static final int RLIMIT_DATA = 2;
   private static final int RLIMIT_CORE = 4;
   private static final int O_WRONLY = 1;
-
-  private final LibC libc;
-
-  private Confinement(LibC libc) {
-    this.libc = libc;
-  }
 
   /**
    * Confines this process and runs a command in it.

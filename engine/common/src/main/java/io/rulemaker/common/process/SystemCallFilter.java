@@ -4,10 +4,8 @@ import com.sun.jna.LastErrorException;
 import com.sun.jna.Memory;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
-import java.io.IOException;
-import java.io.InputStream;
+import io.rulemaker.common.BundledFiles;
 import java.lang.ref.Reference;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,17 +47,10 @@ final class SystemCallFilter {
 
   private final LibC libc;
   private final int architecture = ARCHITECTURES.indexOf(Platform.ARCH);
-  private final List<String> calls;
+  private final List<String> calls = BundledFiles.rows(SystemCallFilter.class, "system-calls.txt");
 
-  SystemCallFilter(LibC libc) throws IOException {
+  SystemCallFilter(LibC libc) {
     this.libc = libc;
-    try (InputStream list = SystemCallFilter.class.getResourceAsStream("system-calls.txt")) {
-      this.calls =
-          new String(list.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-              .toList();
-    }
   }
 
   /**

@@ -106,7 +106,8 @@ public record OperationResult(
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, traits, ms);
   }
 
-  public OperationResult withTraits(@Nullable AgentParameterTraits known) {
-    return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known, endedMs);
+  /** Returns the result of an operation that could not be executed. */
+  public static OperationResult error(String reason) {
+    return failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import java.util.function.Consumer;
@@ -56,17 +57,9 @@ public final class FailCountWriter {
 
   /** Returns the fail count incremented by one. Null means no previous failures. */
   public static String incrementCount(@Nullable String old) {
-    if (old == null) {
-      return "1";
-    }
-    if (old.equals(Score.text(Score.INFINITY))) {
-      return old;
-    }
-    try {
-      return Score.text(Score.add(Integer.parseInt(old.trim()), 1));
-    } catch (NumberFormatException e) {
-      return "1"; // An invalid count is treated as 0.
-    }
+    String infinity = Score.text(Score.INFINITY);
+    // An invalid count is treated as 0.
+    return infinity.equals(old) ? infinity : Score.text(Score.add(Integers.exact(old, 0), 1));
   }
 
   private void set(NodeState nodeState, String name, String value, String shown) {

@@ -57,11 +57,8 @@ public record HistoryEntry(Element xml) {
 
   /** Returns the position among the results of the history; 0 if it is missing or invalid. */
   public long callId() {
-    try {
-      return Long.parseLong(xml.get("call-id", "0").trim());
-    } catch (NumberFormatException e) {
-      return 0; // The scheduler also treats an invalid call ID as missing.
-    }
+    // The scheduler also treats an invalid call ID as missing.
+    return Integers.exactLong(xml.get("call-id"), 0);
   }
 
   /** Returns when the result last changed, in epoch seconds. */

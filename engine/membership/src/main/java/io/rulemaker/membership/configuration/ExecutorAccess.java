@@ -58,6 +58,6 @@ public final class ExecutorAccess {
     }
     cib.walk(each -> HIDDEN.forEach(attribute -> each.set(attribute, null)));
     StatusDocument.removeDetails(cib.getOrCreateChild("status"));
-    return state.with(cib, List.of()).withoutDetails();
+    return state.restrictedTo(cib, state.policies());
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.node.archive;
 
+import com.google.common.io.ByteStreams;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import java.io.BufferedOutputStream;
@@ -54,15 +55,8 @@ public final class ArchiveWriter implements AutoCloseable {
     entry.setMode(0600);
     entry.setModTime(modifiedMs);
     tar.putArchiveEntry(entry);
-    byte[] buffer = new byte[1 << 16];
-    long remaining = size;
-    while (remaining > 0) {
-      int read = content.read(buffer, 0, (int) Math.min(buffer.length, remaining));
-      if (read < 0) {
-        throw new IOException("'" + name + "' was truncated while it was being read");
-      }
-      tar.write(buffer, 0, read);
-      remaining -= read;
+    if (ByteStreams.limit(content, size).transferTo(tar) < size) {
+      throw new IOException("'" + name + "' was truncated while it was being read");
     }
     tar.closeArchiveEntry();
   }
@@ -82,10 +76,8 @@ public final class ArchiveWriter implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try {
+    try (durable) {
       out.close(); // This may throw if the disk is full.
-    } finally {
-      durable.close();
     }
   }
 }

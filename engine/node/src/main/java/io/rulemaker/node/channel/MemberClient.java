@@ -2,7 +2,6 @@ package io.rulemaker.node.channel;
 
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -38,8 +37,8 @@ public interface MemberClient {
       Reply reply =
           Thread.currentThread().isInterrupted() ? null : await(command, LiveClient.TIMEOUT_MS);
       if (reply == null) {
-        throw new AdminException(
-            UNREACHABLE, "The member timed out; the request may or may not have succeeded.");
+        throw UNREACHABLE.exception(
+            "The member timed out; the request may or may not have succeeded.");
       }
       return reply;
     };

@@ -18,7 +18,7 @@ public final class SocketConnection implements LiveConnection {
     try {
       client = LiveClient.connect(socket);
     } catch (IOException e) {
-      throw new AdminException(UNREACHABLE, e.getMessage(), e);
+      throw UNREACHABLE.exception(e);
     }
   }
 
@@ -27,7 +27,7 @@ public final class SocketConnection implements LiveConnection {
     try {
       return client.ask(command);
     } catch (IOException e) {
-      throw new AdminException(UNREACHABLE, e.getMessage(), e);
+      throw UNREACHABLE.exception(e);
     }
   }
 

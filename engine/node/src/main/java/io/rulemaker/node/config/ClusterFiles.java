@@ -38,11 +38,9 @@ public final class ClusterFiles {
         members.entrySet().stream()
             .map(
                 member ->
-                    "  "
-                        + member.getKey()
-                        + ": "
-                        + addresses(List.of(member.getValue().split(",")))
-                        + "\n")
+                    "  %s: %s\n"
+                        .formatted(
+                            member.getKey(), addresses(List.of(member.getValue().split(",")))))
             .collect(Collectors.joining());
     String where =
         "# The listen address of each member, or one address per network: [A:PORT, B:PORT].\n"

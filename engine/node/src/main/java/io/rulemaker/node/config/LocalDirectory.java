@@ -1,8 +1,6 @@
 package io.rulemaker.node.config;
 
 import io.rulemaker.common.DurableFile;
-import io.rulemaker.common.DurableFile.Access;
-import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.membership.store.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,10 +36,7 @@ public record LocalDirectory(Path path) implements StoreDirectory {
 
   @Override
   public void write(String name, byte[] content) throws IOException {
-    DurableFile.createDirectories(path, PrivateFiles.DIRECTORY_PERMISSIONS);
-    try (DurableFile file = DurableFile.begin(path.resolve(name), "unfinished", Access.PRIVATE)) {
-      file.write(content).commit();
-    }
+    DurableFile.writePrivate(path.resolve(name), "unfinished", content);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.rulemaker.node.config;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -152,7 +154,7 @@ public final class NodeConfigReader {
     if (role.isExecutor() && withAddresses && role.addresses().isEmpty()) {
       throw yaml.error("/role", "an executor on this bus requires an 'address' (host:port)");
     }
-    String level = or(written.logLevel(), "info");
+    String level = requireNonNullElse(written.logLevel(), "info");
     if (!LOG_LEVELS.contains(level)) {
       throw yaml.error("/log-level", YamlFile.unknown("log level", level, LOG_LEVELS));
     }
@@ -163,9 +165,9 @@ public final class NodeConfigReader {
         role,
         name("/cluster", written.cluster()),
         members,
-        path(or(written.key(), "node.key")),
-        path(or(written.data(), NodeConfig.DATA.toString())),
-        path(or(written.socket(), LiveClient.SOCKET.toString())),
+        path(requireNonNullElse(written.key(), "node.key")),
+        path(requireNonNullElse(written.data(), NodeConfig.DATA.toString())),
+        path(requireNonNullElse(written.socket(), LiveClient.SOCKET.toString())),
         written.socketGroup(),
         quorum(written.quorum(), members),
         bus,
@@ -185,7 +187,7 @@ public final class NodeConfigReader {
   }
 
   private NodeRole role(Written written, int links) throws YamlException {
-    String role = or(written.role(), NodeRole.MEMBER_NAME);
+    String role = requireNonNullElse(written.role(), NodeRole.MEMBER_NAME);
     Set<String> roles = Set.of(NodeRole.MEMBER_NAME, NodeRole.EXECUTOR_NAME);
     if (!roles.contains(role)) {
       throw yaml.error("/role", YamlFile.unknown("role", role, roles));
@@ -212,7 +214,8 @@ public final class NodeConfigReader {
   private HttpsSettings http(WrittenHttp written) throws YamlException {
     MemberAddresses.checkAddresses(yaml, "/http/listen", written.listen());
     return new HttpsSettings(
-        written.listen(), path(or(written.certificate(), HttpsSettings.CERTIFICATE)));
+        written.listen(),
+        path(requireNonNullElse(written.certificate(), HttpsSettings.CERTIFICATE)));
   }
 
   private String name(String pointer, String value) throws YamlException {
@@ -236,11 +239,12 @@ public final class NodeConfigReader {
     if (kafka == null) {
       throw mustBe("/bus", Bus.JGROUPS + " or " + Bus.KAFKA, written.name());
     }
-    String bootstrap = or(kafka.bootstrap(), "");
+    String bootstrap = requireNonNullElse(kafka.bootstrap(), "");
     if (!bootstrap.matches("[^\\s,]+:\\d{1,5}(,[^\\s,]+:\\d{1,5})*")) {
       throw mustBe("/bus/kafka/bootstrap", "host:port[,host:port...]", bootstrap);
     }
-    int replication = or(kafka.replication(), KafkaSettings.DEFAULT_REPLICATION_FACTOR);
+    int replication =
+        requireNonNullElse(kafka.replication(), KafkaSettings.DEFAULT_REPLICATION_FACTOR);
     if (replication < 1 || replication > 9) {
       throw mustBe("/bus/kafka/replication", "from 1 to 9", replication);
     }
@@ -269,7 +273,7 @@ public final class NodeConfigReader {
 
   private QuorumCounter.Settings quorum(WrittenQuorum written, Map<String, List<String>> members)
       throws YamlException {
-    WrittenQuorum quorum = or(written, WrittenQuorum.NONE);
+    WrittenQuorum quorum = requireNonNullElse(written, WrittenQuorum.NONE);
     if (quorum.twoNode() && members.size() != 2) {
       throw yaml.invalid("/quorum/two_node", "requires two members, but found " + members.size());
     }
@@ -353,10 +357,6 @@ public final class NodeConfigReader {
   /** Resolves a path against the directory of the configuration file. */
   private Path path(String text) {
     return file.toAbsolutePath().resolveSibling(text).normalize();
-  }
-
-  private static <T> T or(T value, T absent) {
-    return value == null ? absent : value;
   }
 
   private YamlException mustBe(String pointer, String expected, Object actual) {

@@ -3,7 +3,6 @@ package io.rulemaker.node.decision;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.Version;
 import io.rulemaker.membership.MemberInput;
-import io.rulemaker.node.config.FileOwnershipCheck;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySource;
@@ -13,9 +12,12 @@ import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -29,6 +31,7 @@ import org.slf4j.LoggerFactory;
  * cannot use.
  */
 public final class PolicyWatcher {
+  private static final String ROOT = "root";
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatcher.class);
 
   private static final long POLL_INTERVAL_MS = 5_000;
@@ -142,8 +145,7 @@ public final class PolicyWatcher {
   private static void read(
       Path path, List<PolicySource> sources, SortedMap<String, String> unreadable) {
     try {
-      Optional<String> insecure =
-          Files.exists(path) ? FileOwnershipCheck.problem(path) : Optional.empty();
+      Optional<String> insecure = Files.exists(path) ? ownershipProblem(path) : Optional.empty();
       if (insecure.isPresent()) {
         String remedy = "; make it writable only by root: chown root, chmod go-w";
         unreadable.put(path.toString(), insecure.get() + remedy);
@@ -190,5 +192,25 @@ public final class PolicyWatcher {
    */
   private static String formatOneLine(List<String> problems) {
     return String.join("; ", problems) + " (Rulemaker " + Version.number() + ")";
+  }
+
+  /**
+   * Describes why it is unsafe to run the contents of a path as root; empty if only root and the
+   * current user can write to it.
+   */
+  private static Optional<String> ownershipProblem(Path path) throws IOException {
+    PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
+    String owner = file.owner().getName();
+    String group = file.group().getName();
+    Set<PosixFilePermission> permissions = file.permissions();
+    String currentUser = Files.getOwner(Path.of("/proc/self")).getName();
+    boolean trustedOwner = owner.equals(ROOT) || owner.equals(currentUser);
+    boolean sharedGroup = !group.equals(ROOT) && !group.equals(owner);
+    if (trustedOwner
+        && !permissions.contains(PosixFilePermission.OTHERS_WRITE)
+        && !(sharedGroup && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
+      return Optional.empty();
+    }
+    return Optional.of("'" + path + "' is owned by '" + owner + "', or is writable by other users");
   }
 }

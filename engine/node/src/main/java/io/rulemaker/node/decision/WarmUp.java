@@ -6,6 +6,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
@@ -23,8 +24,6 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,10 +65,12 @@ final class WarmUp {
   /** Runs the rehearsal. Returns the reason why a decision failed, or null if none did. */
   static String run(Function<ClusterSnapshot, Outcome> scheduler) {
     Element cib;
-    try (InputStream cluster = WarmUp.class.getResourceAsStream("/io/rulemaker/node/warm-up.xml")) {
-      cib = CibReader.read(cluster, "warm-up.xml");
+    try {
+      cib =
+          CibReader.parse(
+              BundledFiles.text(WarmUp.class, "/io/rulemaker/node/warm-up.xml"), "warm-up.xml");
       SchemaUpgrade.upgrade(cib, notice -> {});
-    } catch (IOException | CibException e) {
+    } catch (CibException e) {
       throw new IllegalStateException("cannot read a bundled resource", e);
     }
     Cibs.observe(cib); // The service itself reads fence devices with the scheduler's readers.

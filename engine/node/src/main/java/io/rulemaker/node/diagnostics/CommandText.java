@@ -17,12 +17,8 @@ final class CommandText {
     } else if (command instanceof Command.Dampen dampen) {
       return attribute(dampen.change()) + " after " + dampen.delayMs() + " ms";
     } else if (command instanceof Command.FenceNow fence) {
-      return "fence "
-          + fence.node()
-          + " ("
-          + fence.action()
-          + ")"
-          + optional(" for client ", fence.tag());
+      return "fence %s (%s)%s"
+          .formatted(fence.node(), fence.action(), optional(" for client ", fence.tag()));
     } else if (command instanceof Command.ConfirmDown down) {
       return "confirm that " + down.node() + " is down";
     } else if (command instanceof Command.ReleaseResource release) {

@@ -2,8 +2,6 @@ package io.rulemaker.node.diagnostics;
 
 import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.common.DurableFile;
-import io.rulemaker.common.DurableFile.Access;
-import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
@@ -28,25 +26,13 @@ import org.slf4j.LoggerFactory;
  * Stores the latest incident reports, one in each file, and a checkpoint of the timeline, which
  * shows what was running before this member went down. Thread-safe.
  */
-final class IncidentStore {
+record IncidentStore(Path directory) {
   static final VersionedJson JSON = new VersionedJson(new FormatVersion("timeline", 1));
 
   private static final Logger LOG = LoggerFactory.getLogger(IncidentStore.class);
   private static final int MAX_REPORTS = 100;
   private static final String ID_PATTERN = "[0-9TZ:.-]{1,40}";
   private static final String SUFFIX = ".json";
-
-  private final Path directory;
-  private final Path checkpoint;
-
-  IncidentStore(Path directory) {
-    this.directory = directory;
-    this.checkpoint = directory.resolve("timeline.checkpoint");
-  }
-
-  Path directory() {
-    return directory;
-  }
 
   /** Returns the report files, newest first. Logs an error if they cannot be listed. */
   List<Path> files() {
@@ -133,21 +119,25 @@ final class IncidentStore {
   /** Reads the checkpoint, if there is one. Logs a warning if it is unreadable. */
   Optional<Timeline> readCheckpoint() {
     try {
-      return Files.exists(checkpoint)
-          ? Optional.ofNullable(JSON.read(Files.readAllBytes(checkpoint), Timeline.class))
+      return Files.exists(checkpoint())
+          ? Optional.ofNullable(JSON.read(Files.readAllBytes(checkpoint()), Timeline.class))
           : Optional.empty();
     } catch (IOException e) {
       LOG.warn(
           "Cannot read the saved timeline '{}'; downtime before this restart will not be"
               + " reported: {}",
-          checkpoint,
+          checkpoint(),
           e.getMessage());
       return Optional.empty();
     }
   }
 
   void saveCheckpoint(Timeline timeline) throws IOException {
-    write(checkpoint, JSON.write(timeline));
+    write(checkpoint(), JSON.write(timeline));
+  }
+
+  private Path checkpoint() {
+    return directory.resolve("timeline.checkpoint");
   }
 
   private Path fileOf(String id) {
@@ -155,9 +145,6 @@ final class IncidentStore {
   }
 
   private synchronized void write(Path file, byte[] content) throws IOException {
-    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
-    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
-      durable.write(content).commit();
-    }
+    DurableFile.writePrivate(file, "unfinished", content);
   }
 }

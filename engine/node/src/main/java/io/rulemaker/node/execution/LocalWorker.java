@@ -1,8 +1,8 @@
 package io.rulemaker.node.execution;
 
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.agents.ActionIdentityVariables;
 import io.rulemaker.agents.AgentDispatcher;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.agents.StartedResourceStore;
@@ -110,7 +110,7 @@ public final class LocalWorker implements AutoCloseable {
         new OperationRunner(
             all,
             started,
-            ActionIdentityVariables::marked,
+            AgentEnvironment::withActionIdentity,
             timers,
             call -> launcher.after(0, call),
             this::report);

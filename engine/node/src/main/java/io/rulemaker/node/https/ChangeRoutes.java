@@ -173,11 +173,8 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
    */
   private static Recipe builtInRecipe(String name) {
     if (!Recipe.NAMES.contains(name)) {
-      throw new AdminException(
-          AdminException.Kind.NOT_FOUND,
-          "Unknown recipe '%s': expected one of %s.",
-          name,
-          Recipe.NAMES);
+      throw AdminException.Kind.NOT_FOUND.exception(
+          "Unknown recipe '%s': expected one of %s.", name, Recipe.NAMES);
     }
     return Recipe.read(name);
   }

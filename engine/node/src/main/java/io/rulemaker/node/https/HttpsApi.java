@@ -9,6 +9,7 @@ import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
@@ -19,6 +20,7 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.membership.Command;
@@ -29,8 +31,6 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -67,7 +67,7 @@ record HttpsApi(
         V1 + "/configuration",
         OPERATOR,
         http -> admin(http.user()).configuration().redacted());
-    query(router, V1 + "/recipes", VIEWER, http -> recipes());
+    query(router, V1 + "/recipes", VIEWER, http -> Maps.toMap(Recipe.NAMES, Recipe::read));
     router.get(V1 + "/status", VIEWER, this::status);
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);
     query(router, V1 + "/policies", VIEWER, http -> scheduler(http).conclusions());
@@ -103,15 +103,8 @@ record HttpsApi(
   }
 
   private static void openApi(Exchange http) throws IOException {
-    try (InputStream in = HttpsApi.class.getResourceAsStream("openapi.json")) {
-      http.send(Exchange.JSON_TYPE, in.readAllBytes());
-    }
-  }
-
-  private static Map<String, Recipe> recipes() {
-    Map<String, Recipe> recipes = new LinkedHashMap<>();
-    Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
-    return recipes;
+    http.send(
+        Exchange.JSON_TYPE, BundledFiles.text(HttpsApi.class, "openapi.json").getBytes(UTF_8));
   }
 
   /**

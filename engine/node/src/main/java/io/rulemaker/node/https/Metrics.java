@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.status.FenceVerificationHistory;
@@ -42,7 +43,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,11 +54,10 @@ public final class Metrics {
   private final Reply.State state;
   private final Cluster cluster;
   private final Uncertainty unknown;
-  private final List<QueueStatistics> queues;
-  private final List<Gauge> gauges = new ArrayList<>();
+  private final List<Metric> metrics = new ArrayList<>();
 
-  /** The samples of a gauge, keyed by their labels so that no series is reported twice. */
-  private record Gauge(String name, String help, Map<Labels, Double> samples) {
+  /** The samples of a metric, keyed by their labels so that no series is reported twice. */
+  private record Metric(String name, String help, boolean isCounter, Map<Labels, Double> samples) {
     /** Sets a sample, with labels given as alternating names and values. */
     void value(double value, String... labels) {
       samples.put(Labels.of(labels), value);
@@ -72,16 +71,22 @@ public final class Metrics {
       samples.merge(Labels.of(labels), amount, Double::sum);
     }
 
-    GaugeSnapshot snapshot() {
-      GaugeSnapshot.Builder snapshot = GaugeSnapshot.builder().name(name).help(help);
+    MetricSnapshot snapshot() {
+      if (isCounter) {
+        CounterSnapshot.Builder counter = CounterSnapshot.builder().name(name).help(help);
+        samples.forEach(
+            (labels, value) ->
+                counter.dataPoint(new CounterDataPointSnapshot(value, labels, null, 0)));
+        return counter.build();
+      }
+      GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
       samples.forEach(
-          (labels, value) -> snapshot.dataPoint(new GaugeDataPointSnapshot(value, labels, null)));
-      return snapshot.build();
+          (labels, value) -> gauge.dataPoint(new GaugeDataPointSnapshot(value, labels, null)));
+      return gauge.build();
     }
   }
 
   public Metrics(StatusView view, long certificateExpiresAtMs, List<QueueStatistics> queues) {
-    this.queues = queues;
     this.state = view.state();
     this.cluster = view.cluster();
     this.unknown = view.uncertainty();
@@ -95,42 +100,14 @@ public final class Metrics {
     failures();
     fencings();
     links();
-    lastNearMisses();
-    Gauge depth = gauge("bus_queue_depth", "Number of messages waiting in a queue of this node.");
-    queues.forEach(queue -> depth.value(queue.depth(), "queue", queue.name()));
+    nearMisses();
+    queues(queues);
     gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
         .value(certificateExpiresAtMs / 1000.0);
   }
 
   MetricSnapshots snapshots() {
-    MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(nearMissCounter());
-    gauges.forEach(gauge -> all.metricSnapshot(gauge.snapshot()));
-    return all.metricSnapshot(
-            queueCounter(
-                "messages", "Messages that have passed a queue.", QueueStatistics::processed))
-        .metricSnapshot(
-            queueCounter(
-                "delay_seconds",
-                "Total wait of the messages that have passed a queue.",
-                queue -> queue.delayNs() / 1e9))
-        .metricSnapshot(
-            queueCounter(
-                "dropped", "Messages that a queue has discarded.", QueueStatistics::dropped))
-        .build();
-  }
-
-  private CounterSnapshot queueCounter(
-      String name, String help, ToDoubleFunction<QueueStatistics> value) {
-    CounterSnapshot.Builder counter =
-        CounterSnapshot.builder().name("rulemaker_bus_queue_" + name).help(help);
-    for (QueueStatistics queue : queues) {
-      counter.dataPoint(
-          CounterDataPointSnapshot.builder()
-              .labels(Labels.of("queue", queue.name()))
-              .value(value.applyAsDouble(queue))
-              .build());
-    }
-    return counter.build();
+    return new MetricSnapshots(metrics.stream().map(Metric::snapshot).toList());
   }
 
   /** Returns the metrics in the Prometheus text format. */
@@ -140,16 +117,39 @@ public final class Metrics {
     return out.toByteArray();
   }
 
-  private Gauge gauge(String name, String help) {
-    Gauge gauge = new Gauge("rulemaker_" + name, help, new HashMap<>());
-    gauges.add(gauge);
-    return gauge;
+  private Metric gauge(String name, String help) {
+    return register(name, help, /* isCounter= */ false);
+  }
+
+  private Metric counter(String name, String help) {
+    return register(name, help, /* isCounter= */ true);
+  }
+
+  private Metric register(String name, String help, boolean isCounter) {
+    Metric metric = new Metric("rulemaker_" + name, help, isCounter, new HashMap<>());
+    metrics.add(metric);
+    return metric;
+  }
+
+  private void queues(List<QueueStatistics> queues) {
+    Metric depth = gauge("bus_queue_depth", "Number of messages waiting in a queue of this node.");
+    Metric passed = counter("bus_queue_messages", "Messages that have passed a queue.");
+    Metric delay =
+        counter("bus_queue_delay_seconds", "Total wait of the messages that have passed a queue.");
+    Metric dropped = counter("bus_queue_dropped", "Messages that a queue has discarded.");
+    for (QueueStatistics queue : queues) {
+      depth.value(queue.depth(), "queue", queue.name());
+      passed.value(queue.processed(), "queue", queue.name());
+      delay.value(queue.delayNs() / 1e9, "queue", queue.name());
+      dropped.value(queue.dropped(), "queue", queue.name());
+    }
   }
 
   private void health(HealthVerdict health) {
     gauge("healthy", "Whether the cluster is healthy, as 'status --simple' reports.")
         .flag(health.healthy());
-    Gauge down = gauge("service_down", "Services that should run and are not known to be running.");
+    Metric down =
+        gauge("service_down", "Services that should run and are not known to be running.");
     for (HealthVerdict.Problem outage : health.outages()) {
       down.flag(
           true,
@@ -162,7 +162,7 @@ public final class Metrics {
 
   private void cluster() {
     gauge("quorate", "Whether this node's partition has quorum.").flag(state.quorate());
-    Gauge leader = gauge("leader", "The leader known to this node; absent if there is none.");
+    Metric leader = gauge("leader", "The leader known to this node; absent if there is none.");
     if (state.leader() != null) {
       leader.flag(true, "node", state.leader());
     }
@@ -178,11 +178,11 @@ public final class Metrics {
     PolicyRecord policies = PolicyRecord.of(state.cib());
     gauge("scheduler_failing", "Whether the scheduler is failing, so that no actions are taken.")
         .flag(policies.undecided() != null, "why", String.valueOf(policies.undecided()));
-    Gauge disabled = gauge("policy_disabled", "Policy files that were disabled after a failure.");
+    Metric disabled = gauge("policy_disabled", "Policy files that were disabled after a failure.");
     policies
         .disabled()
         .forEach(each -> disabled.flag(true, "file", each.file(), "why", each.reason()));
-    Gauge rejected = gauge("policies_refused", "Members that cannot load the policies.");
+    Metric rejected = gauge("policies_refused", "Members that cannot load the policies.");
     policies.unusableBy().forEach((node, why) -> rejected.flag(true, "node", node, "why", why));
   }
 
@@ -194,7 +194,7 @@ public final class Metrics {
     gauge("configuration_admin_epoch", "The admin_epoch of the CIB.").value(version.adminEpoch());
     gauge("configuration_epoch", "The epoch of the CIB; increases with each configuration change.")
         .value(version.epoch());
-    Gauge changed =
+    Metric changed =
         gauge("configuration_change_timestamp_seconds", "Time of the last configuration change.");
     try {
       changed.value(Instant.parse(state.cib().get("cib-last-written", "")).getEpochSecond());
@@ -206,17 +206,17 @@ public final class Metrics {
   private void safety() {
     List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
     gauge("safety_warnings", "Number of active safety warnings.").value(warnings.size());
-    Gauge byKind = gauge("safety_warning", "Active safety warnings by kind and node.");
+    Metric byKind = gauge("safety_warning", "Active safety warnings by kind and node.");
     for (SafetyWarning warning : warnings) {
       byKind.flag(true, "kind", warning.kind().id(), "node", Objects.toString(warning.node(), ""));
     }
-    Gauge held =
+    Metric held =
         gauge("possible_holder", "Nodes that may be running a resource, and so block its start.");
     for (Holder holder : unknown.holders()) {
       String resource = Objects.toString(holder.resource(), "");
       held.flag(true, "node", holder.node(), "resource", resource, "remedy", holder.describe());
     }
-    Gauge outages =
+    Metric outages =
         gauge(
             "unsurvived_single_failures",
             "Number of single failures that would cause an outage or a split brain.");
@@ -236,14 +236,15 @@ public final class Metrics {
     node("node_maintenance", "Whether a node is in maintenance.", node -> node.maintenance());
     node("node_unclean", "Whether a node requires fencing.", node -> node.unclean());
     node("node_pending", "Whether a node is joining the cluster.", node -> node.pending());
-    Gauge active = gauge("node_resources_active", "Number of active resource instances on a node.");
+    Metric active =
+        gauge("node_resources_active", "Number of active resource instances on a node.");
     cluster.nodes.stream()
         .filter(node -> !unknown.covers(node))
         .forEach(node -> active.value(node.active.size(), "node", node.name));
   }
 
   private void node(String name, String help, Predicate<Node> condition) {
-    Gauge gauge = gauge(name, help);
+    Metric gauge = gauge(name, help);
     for (Node node : cluster.nodes) {
       String kind = NodeListFormatter.kind(node).toLowerCase(Locale.ROOT).replace("node", "");
       gauge.flag(condition.test(node), "node", node.name, "kind", kind.isEmpty() ? "member" : kind);
@@ -257,8 +258,8 @@ public final class Metrics {
         .value(counts.disabled());
     gauge("resource_instances_blocked", "Number of resource instances blocked by a failure.")
         .value(counts.blocked());
-    Gauge active = gauge("resource_active", "Active instances of a resource by node and role.");
-    Map<String, Gauge> byFlag =
+    Metric active = gauge("resource_active", "Active instances of a resource by node and role.");
+    Map<String, Metric> byFlag =
         Map.of(
             "active",
             gauge("resource_instances_active", "Active instances of a resource."),
@@ -281,7 +282,7 @@ public final class Metrics {
    * Counts a resource instance. All instances of a clone share one ID, and therefore one time
    * series.
    */
-  private void countInstance(Primitive instance, Gauge active, Map<String, Gauge> byFlag) {
+  private void countInstance(Primitive instance, Metric active, Map<String, Metric> byFlag) {
     String id = DisplayNames.shown(instance);
     List<Node> nodes = new ArrayList<>(instance.seen.activeOn);
     boolean mayBeHeld = nodes.isEmpty() && unknown.mayBeHeld(instance.id);
@@ -312,18 +313,18 @@ public final class Metrics {
   }
 
   private void failures() {
-    Gauge failCount =
+    Metric failCount =
         gauge("resource_fail_count", "Fail count of a resource on a node; +Inf if it is banned.");
     cluster.nodes.forEach(node -> addFailCounts(node, failCount));
     failCount
         .samples()
         .replaceAll((labels, sum) -> sum >= Score.INFINITY ? Double.POSITIVE_INFINITY : sum);
-    Gauge failed = gauge("failed_operations", "Failed operations that were not cleaned up.");
+    Metric failed = gauge("failed_operations", "Failed operations that were not cleaned up.");
     cluster.nodes.forEach(node -> failed.value(0, "node", node.name));
     FailureSection.failures(cluster).forEach(failure -> failed.add(1, "node", failure.node()));
   }
 
-  private static void addFailCounts(Node node, Gauge gauge) {
+  private static void addFailCounts(Node node, Metric gauge) {
     node.attributes.forEach(
         (name, value) -> {
           Matcher resource = FAIL_COUNT.matcher(name);
@@ -335,13 +336,13 @@ public final class Metrics {
   }
 
   private void fencings() {
-    Gauge outcomes = gauge("fencings", "Fencing operations in the history, by outcome.");
+    Metric outcomes = gauge("fencings", "Fencing operations in the history, by outcome.");
     for (String outcome : List.of("pending", "done", "failed", "confirmed")) {
       outcomes.value(0, "outcome", outcome);
     }
-    Gauge pending = gauge("fencing_pending", "Number of fencing operations in progress.");
+    Metric pending = gauge("fencing_pending", "Number of fencing operations in progress.");
     pending.value(0);
-    Gauge last =
+    Metric last =
         gauge("fencing_last_timestamp_seconds", "Time of the last attempt to fence a node.");
     for (Reply.Fencing fencing : state.fencings()) {
       outcomes.add(1, "outcome", fencing.outcome());
@@ -349,7 +350,7 @@ public final class Metrics {
       double seconds = Math.floor(fencing.atMs() / 1000.0);
       last.samples().merge(Labels.of("node", fencing.target()), seconds, Math::max);
     }
-    Gauge verified =
+    Metric verified =
         gauge(
             "fencing_verified_timestamp_seconds",
             "Last time that a fence device responded for a node or fenced it; 0 if never.");
@@ -357,35 +358,24 @@ public final class Metrics {
         .forEach((node, seconds) -> verified.value(seconds, "node", node));
   }
 
-  private CounterSnapshot nearMissCounter() {
-    CounterSnapshot.Builder counter =
-        CounterSnapshot.builder()
-            .name("rulemaker_near_misses")
-            .help(
-                "Silences of more than half the loss detection time, by whether this host stalled.");
+  private void nearMisses() {
+    Metric count =
+        counter(
+            "near_misses",
+            "Silences of more than half the loss detection time, by whether this host stalled.");
+    Metric duration = gauge("near_miss_duration_seconds", "Duration of a node's last near miss.");
+    Metric time = gauge("near_miss_timestamp_seconds", "Time of a node's last near miss.");
     for (NearMissSummary each : state.nearMisses()) {
-      for (boolean local : List.of(false, true)) {
-        counter.dataPoint(
-            CounterDataPointSnapshot.builder()
-                .labels(Labels.of("node", each.last().node(), "local_stall", "" + local))
-                .value((double) (local ? each.localStalls() : each.count() - each.localStalls()))
-                .build());
-      }
-    }
-    return counter.build();
-  }
-
-  private void lastNearMisses() {
-    Gauge duration = gauge("near_miss_duration_seconds", "Duration of a node's last near miss.");
-    Gauge time = gauge("near_miss_timestamp_seconds", "Time of a node's last near miss.");
-    for (NearMissSummary each : state.nearMisses()) {
-      duration.value(each.last().silentMs() / 1000.0, "node", each.last().node());
-      time.value(each.atMs() / 1000.0, "node", each.last().node());
+      String node = each.last().node();
+      count.value(each.count() - each.localStalls(), "node", node, "local_stall", "false");
+      count.value(each.localStalls(), "node", node, "local_stall", "true");
+      duration.value(each.last().silentMs() / 1000.0, "node", node);
+      time.value(each.atMs() / 1000.0, "node", node);
     }
   }
 
   private void links() {
-    Gauge up = gauge("link_up", "Whether a redundant link to a connected node is up.");
+    Metric up = gauge("link_up", "Whether a redundant link to a connected node is up.");
     for (PeerLink link : state.links()) {
       String number = Integer.toString(link.number());
       up.flag(link.up(), "node", link.node(), "link", number, "address", link.address());

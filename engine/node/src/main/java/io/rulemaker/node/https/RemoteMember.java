@@ -65,12 +65,11 @@ public final class RemoteMember implements LiveConnection {
    */
   public RemoteMember(String server, Path trust, String user, Path tokenFile) {
     if (!server.matches("https://[^/?#@\\s]+/?")) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "Invalid --server '" + server + "': expected https://HOST:PORT.");
+      throw INVALID_ARGUMENT.exception(
+          "Invalid --server '" + server + "': expected https://HOST:PORT.");
     }
     if (user == null || tokenFile == null) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "--server requires --user NAME and --token-file FILE.");
+      throw INVALID_ARGUMENT.exception("--server requires --user NAME and --token-file FILE.");
     }
     this.server = server;
     try {

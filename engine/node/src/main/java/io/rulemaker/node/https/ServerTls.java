@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -21,12 +22,19 @@ final class ServerTls {
   private static final int SESSION_CACHE_SIZE = 200;
 
   private final SslContextFactory.Server factory = new SslContextFactory.Server();
-  private final WatchedFile file;
+  private final Path file;
+
+  /**
+   * The identity, change time, size and mode of the file. It is taken before the file is read, so
+   * that a change during the read is detected too.
+   */
+  private String stamp;
+
   private volatile long expiresAtMs;
 
   ServerTls(Path certificate) throws IOException, GeneralSecurityException {
-    file = new WatchedFile(certificate);
-    file.changed();
+    file = certificate;
+    stamp = readStamp();
     factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
     factory.setSslSessionCacheSize(SESSION_CACHE_SIZE);
     factory.setKeyStorePassword("");
@@ -43,13 +51,15 @@ final class ServerTls {
   }
 
   void reloadIfChanged() {
-    if (!file.changed()) {
+    String before = stamp;
+    stamp = readStamp();
+    if (stamp.equals(before)) {
       return;
     }
     try {
       KeyStore store = readKeyStore();
       factory.reload(reloading -> reloading.setKeyStore(store));
-      LOG.info("Loaded the new HTTPS certificate from '{}'", file.path());
+      LOG.info("Loaded the new HTTPS certificate from '{}'", file);
     } catch (Exception e) {
       LOG.error(
           "Cannot reload the HTTPS certificate; keeping the previous one: {}", e.getMessage());
@@ -57,7 +67,7 @@ final class ServerTls {
   }
 
   private KeyStore readKeyStore() throws IOException, GeneralSecurityException {
-    ServerCertificate certificate = ServerCertificate.read(file.path());
+    ServerCertificate certificate = ServerCertificate.read(file);
     // The store exists only in memory, so PKCS12's slow key derivation would protect nothing.
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
@@ -68,9 +78,17 @@ final class ServerTls {
       LOG.warn(
           "The HTTPS certificate '{}' expires at {}; renew it, or clients will reject the"
               + " server",
-          file.path(),
+          file,
           Instant.ofEpochMilli(expiresAtMs));
     }
     return store;
+  }
+
+  private String readStamp() {
+    try {
+      return Files.readAttributes(file, "unix:ino,ctime,size,mode").toString();
+    } catch (IOException e) {
+      return "unreadable: " + e.getMessage();
+    }
   }
 }

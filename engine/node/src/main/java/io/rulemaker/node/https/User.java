@@ -1,10 +1,10 @@
 package io.rulemaker.node.https;
 
+import com.google.common.hash.Hashing;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.cib.integration.ConsoleSettings.Account;
 import io.rulemaker.controller.acl.AccessControl;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -66,10 +66,6 @@ public record User(String name, UserRole role, String hash) {
   }
 
   private static byte[] digest(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-    }
+    return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
   }
 }

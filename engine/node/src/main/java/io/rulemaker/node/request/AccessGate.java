@@ -190,7 +190,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     removeHiddenFromRoot(part);
     List<PolicySource> readable = new ArrayList<>(state.policies());
     readable.retainAll(ConfiguredPolicies.of(part));
-    return state.with(part, List.of()).with(state.links(), readable).withoutDetails();
+    return state.restrictedTo(part, readable);
   }
 
   /** Removes the root attributes that describe hidden elements. ACLs cannot select attributes. */

@@ -78,7 +78,7 @@ public record ClientRequestRouter(
     if (state.cib() != null && Members.of(state.cib()).isEmpty()) {
       configuredMembers.writeTo(state.cib()); // each reply has its own copy of the CIB
     }
-    return state.with(links.get(), policies.get()).withNearMisses(nearMisses.get());
+    return state.withLocal(links.get(), policies.get(), nearMisses.get());
   }
 
   private Reply history(Command.GetVersions request) {

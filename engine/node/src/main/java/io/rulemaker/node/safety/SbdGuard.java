@@ -3,7 +3,6 @@ package io.rulemaker.node.safety;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.AgentRunner;
@@ -20,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SbdGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SbdGuard.class);
-  private static final Set<Task> ACTIVATING_TASKS =
-      Set.of(Task.START, Task.PROMOTE, Task.MIGRATE_FROM);
   private static final long VERIFY_INTERVAL_MS = 1_000;
   private static final long SUPERVISE_INTERVAL_MS = 250;
 
@@ -93,7 +89,7 @@ public final class SbdGuard implements AutoCloseable {
   /** Returns a runner that fails starts and promotions while SBD could not fence this node. */
   public AgentRunner guardedRunner(AgentRunner agents) {
     return (request, whenDone) -> {
-      if (!ACTIVATING_TASKS.contains(request.type()) || !current.sbd().required()) {
+      if (!request.type().activatesLocally() || !current.sbd().required()) {
         agents.perform(request, whenDone);
         return;
       }

@@ -1,8 +1,6 @@
 package io.rulemaker.node.safety;
 
 import io.rulemaker.common.DurableFile;
-import io.rulemaker.common.DurableFile.Access;
-import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -82,11 +80,8 @@ public final class StorageProbe implements AutoCloseable {
   /** Returns why a directory is not writable; null if it is. */
   private static String problem(Path directory) {
     try {
-      DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
       Path file = directory.resolve(FILE);
-      try (DurableFile probe = DurableFile.begin(file, FILE + ".tmp", Access.PRIVATE)) {
-        probe.write(new byte[] {'\n'}).commit();
-      }
+      DurableFile.writePrivate(file, FILE + ".tmp", new byte[] {'\n'});
       Files.delete(file);
       return hasRoom(directory) ? null : directory + ": the disk is almost full";
     } catch (IOException e) {

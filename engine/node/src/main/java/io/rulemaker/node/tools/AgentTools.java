@@ -1,12 +1,10 @@
 package io.rulemaker.node.tools;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.tools.Tools;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -53,12 +51,9 @@ public final class AgentTools {
   }
 
   private static void write(Path programs, Path socket, String launcher) throws IOException {
-    String text;
-    try (InputStream client = AgentTools.class.getResourceAsStream(CLIENT)) {
-      text = new String(client.readAllBytes(), UTF_8);
-    }
-    text =
-        text.replace(quote(LiveClient.SOCKET), quote(socket.toAbsolutePath()))
+    String text =
+        BundledFiles.text(AgentTools.class, CLIENT)
+            .replace(quote(LiveClient.SOCKET), quote(socket.toAbsolutePath()))
             .replace("{RULEMAKER} || ''", "{RULEMAKER} || " + quote(launcher));
     PrivateFiles.delete(programs);
     Files.createDirectories(programs, PrivateFiles.DIRECTORY_PERMISSIONS);

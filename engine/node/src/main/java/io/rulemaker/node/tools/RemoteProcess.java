@@ -1,5 +1,6 @@
 package io.rulemaker.node.tools;
 
+import static io.rulemaker.transport.identity.Bytes.utf8;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.node.channel.LocalSockets;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /**
  * A caller at the other end of a socket. The client accesses files and streams on request, so a
@@ -110,7 +112,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   /** Makes the client exit. */
   void exit(int code) {
     close(); // before the caller can make its next call
-    send('X', bytes(Integer.toString(code)));
+    send('X', utf8(Integer.toString(code)));
     flush();
   }
 
@@ -127,7 +129,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   @Override
   public byte[] readFile(String path) throws IOException {
-    send('R', bytes(requireValid(path)));
+    send('R', utf8(requireValid(path)));
     return answer(path);
   }
 
@@ -139,18 +141,18 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   @Override
   public void writeFile(String path, byte[] content) throws IOException {
-    send('W', bytes(requireValid(path) + SEPARATOR), content);
+    send('W', utf8(requireValid(path) + SEPARATOR), content);
     answer(path);
   }
 
   @Override
   public void print(String text) {
-    send('O', bytes(text));
+    send('O', utf8(text));
   }
 
   @Override
   public void printError(String text) {
-    send('E', bytes(text));
+    send('E', utf8(text));
   }
 
   @Override
@@ -237,13 +239,10 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   private void send(char type, byte[]... parts) {
     repeatable = false;
-    int length = 0;
-    for (byte[] part : parts) {
-      length += part.length;
-    }
+
     try {
       out.writeByte(type);
-      out.writeInt(length);
+      out.writeInt(Stream.of(parts).mapToInt(part -> part.length).sum());
       for (byte[] part : parts) {
         out.write(part);
       }
@@ -258,9 +257,5 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(UTF_8);
   }
 }

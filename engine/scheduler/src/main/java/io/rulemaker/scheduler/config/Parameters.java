@@ -33,12 +33,9 @@ public final class Parameters {
   }
 
   private static boolean isConditional(Cluster cluster, Resource resource) {
-    for (Resource r = resource; r != null; r = r.parent) {
-      if (NvSets.conditional(cluster, r.config.definition(), TAG)) {
-        return true;
-      }
-    }
-    return false;
+    return resource != null
+        && (NvSets.conditional(cluster, resource.config.definition(), TAG)
+            || isConditional(cluster, resource.parent));
   }
 
   /** Evaluates parameters without the cache, as needed while a resource is being read. */

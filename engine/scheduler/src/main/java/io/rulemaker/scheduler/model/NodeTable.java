@@ -43,10 +43,6 @@ public final class NodeTable implements Iterable<Node> {
     return node.index < mode.length && mode[node.index] != ABSENT;
   }
 
-  public boolean isEmpty() {
-    return size == 0;
-  }
-
   /** Returns the score of a node, which must be present. */
   public int score(Node node) {
     return score[node.index];

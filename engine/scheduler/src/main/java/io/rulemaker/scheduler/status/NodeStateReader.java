@@ -23,12 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads the attributes and state of cluster nodes from {@code <node_state>} (ST-1 to ST-9). */
-final class NodeStateReader {
-  private final Cluster cluster;
-
-  NodeStateReader(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record NodeStateReader(Cluster cluster) {
 
   /** Returns the node that a state element belongs to, or null if there is none (ST-1). */
   static Node nodeOf(Cluster cluster, Element state) {

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.transition;
 
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import java.util.List;
 import java.util.Map;
@@ -107,15 +108,8 @@ public record GraphAction(
 
   /** Returns a numeric meta-attribute, or {@code absent} if it is missing or not a number. */
   public long metaNumber(String name, long absent) {
-    String value = meta.get(name);
-    if (value == null) {
-      return absent;
-    }
-    try {
-      return Long.parseLong(value.trim());
-    } catch (NumberFormatException e) {
-      return absent; // The value comes from the configuration and may be any text.
-    }
+    // The value comes from the configuration and may be any text.
+    return Integers.exactLong(meta.get(name), absent);
   }
 
   /** Returns the interval in ms; 0 for non-recurring operations. */

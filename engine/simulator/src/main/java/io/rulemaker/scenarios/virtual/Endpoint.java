@@ -20,7 +20,6 @@ import java.util.Set;
  */
 public final class Endpoint {
   private final SimulatedNetwork network;
-  private final NetworkTopology topology;
   private final VirtualTime time;
   private final RandomChoices random;
   private final String machine;
@@ -50,7 +49,6 @@ public final class Endpoint {
       Receiver receiver,
       long joinOrder) {
     this.network = network;
-    this.topology = network.topology();
     this.time = time;
     this.random = random;
     this.machine = machine;
@@ -87,7 +85,7 @@ public final class Endpoint {
   void join() {
     if (attached) {
       view.add(this);
-      if (topology.usesBrokers()) {
+      if (network.usesBrokers()) {
         checkBrokers();
       }
       scheduleViewUpdate();
@@ -121,7 +119,7 @@ public final class Endpoint {
    * id, and the previous leader is rejected the next time it uses that id.
    */
   void setLeader(boolean now) {
-    boolean connected = topology.usesBrokers() && !topology.isIsolated(machine);
+    boolean connected = network.usesBrokers() && !network.isIsolated(machine);
     if (connected && now && !leads) {
       network.setTransactionOwner(this);
     } else if (connected && now && network.transactionOwner() != this) {
@@ -182,7 +180,7 @@ public final class Endpoint {
 
   /** Returns the additional time that Kafka clients get to reconnect, in ms. */
   private long brokerSlackMs() {
-    return topology.usesBrokers() ? receiver.lossDetection().leaseMs() : 0;
+    return network.usesBrokers() ? receiver.lossDetection().leaseMs() : 0;
   }
 
   /** Updates the view without a detection delay. */
@@ -194,7 +192,7 @@ public final class Endpoint {
   /** Returns whether messages from the other endpoint reach this one. */
   private boolean receivesFrom(Endpoint other) {
     return other == this
-        || (other.attached && other.receiver.responds() && !topology.isCut(other.machine, machine));
+        || (other.attached && other.receiver.responds() && !network.isCut(other.machine, machine));
   }
 
   /** Detects a change in another endpoint's reachability after a delay. */
@@ -223,7 +221,7 @@ public final class Endpoint {
    * endpoints.
    */
   private boolean isDisconnectedFromBrokers() {
-    return topology.usesBrokers() && (brokersDisconnected || topology.isIsolated(machine));
+    return network.usesBrokers() && (brokersDisconnected || network.isIsolated(machine));
   }
 
   /**
@@ -243,7 +241,7 @@ public final class Endpoint {
 
   /** Rebuilds the view if the connection to the brokers has been lost or restored. */
   void checkBrokers() {
-    boolean lost = topology.isIsolated(machine);
+    boolean lost = network.isIsolated(machine);
     if (attached && view.contains(this) && lost != brokersDisconnected) {
       brokersDisconnected = lost;
       cancelPendingChanges();
@@ -284,7 +282,7 @@ public final class Endpoint {
       view.add(other);
     } else {
       view.remove(other);
-      if (!topology.usesBrokers()) {
+      if (!network.usesBrokers()) {
         network.delivery().discardHeld(this, other);
       }
     }
@@ -302,8 +300,8 @@ public final class Endpoint {
   private void deliverView() {
     viewUpdatePending = false;
     if (attached) {
-      boolean disconnected = brokersDisconnected || topology.isCutOff(machine);
-      ClusterView next = new ClusterView(++views, members(), topology.usesBrokers(), disconnected);
+      boolean disconnected = brokersDisconnected || network.isCutOff(machine);
+      ClusterView next = new ClusterView(++views, members(), network.usesBrokers(), disconnected);
       deliver(/* sender= */ null, Traffic.ORDERED, () -> receiver.viewed(next));
     }
   }

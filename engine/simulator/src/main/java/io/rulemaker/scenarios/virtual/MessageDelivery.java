@@ -4,7 +4,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.Traffic;
-import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
+import io.rulemaker.scenarios.virtual.SimulatedNetwork.Link;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -26,7 +26,7 @@ public final class MessageDelivery {
   /** The longest time to replace a stalled connection once its link works again, in ms. */
   private static final int MAX_RECONNECT_MS = 250;
 
-  private final NetworkTopology topology;
+  private final SimulatedNetwork network;
   private final VirtualTime time;
   private final RandomChoices random;
   private final Trace trace;
@@ -43,8 +43,8 @@ public final class MessageDelivery {
   /** A directed link between two endpoints, which are compared by identity. */
   private record Channel(Endpoint from, Endpoint to) {}
 
-  MessageDelivery(NetworkTopology topology, VirtualTime time, RandomChoices random, Trace trace) {
-    this.topology = topology;
+  MessageDelivery(SimulatedNetwork network, VirtualTime time, RandomChoices random, Trace trace) {
+    this.network = network;
     this.time = time;
     this.random = random;
     this.trace = trace;
@@ -137,7 +137,7 @@ public final class MessageDelivery {
       time.after(
           random.skewedLow(0, 2_000),
           () -> {
-            if (to.isAttached() && !topology.isCut(from.machine(), to.machine())) {
+            if (to.isAttached() && !network.isCut(from.machine(), to.machine())) {
               to.receiver().received(from.machine(), message);
             }
           });
@@ -158,10 +158,10 @@ public final class MessageDelivery {
 
   private void completeDelivery(Channel channel, Runnable delivery) {
     if (channel.from == channel.to
-        || !topology.isCut(channel.from.machine(), channel.to.machine())) {
+        || !network.isCut(channel.from.machine(), channel.to.machine())) {
       delivery.run();
     } else if (channel.from.isAttached()
-        && (topology.usesBrokers() || channel.from.sees(channel.to))) {
+        && (network.usesBrokers() || channel.from.sees(channel.to))) {
       held.computeIfAbsent(channel, w -> new ArrayDeque<>()).add(delivery);
     } else {
       logLoss(channel);

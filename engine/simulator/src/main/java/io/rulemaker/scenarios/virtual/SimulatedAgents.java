@@ -81,7 +81,8 @@ public final class SimulatedAgents implements AgentRunner {
     // Even a failed operation may take effect, unless its agent could not run.
     OperationResult failure = fails ? randomFailure(request) : null;
     boolean takesEffect = !hangs && !fails || (hangs || !failure.cannotRun()) && random.percent(50);
-    boolean appliesAtStart = entersState(request) || request.is(Task.MONITOR) && random.percent(50);
+    boolean appliesAtStart =
+        request.type().activatesLocally() || request.is(Task.MONITOR) && random.percent(50);
     OperationResult fault = takesEffect ? cluster.actualState().fault(request) : null;
     OperationResult early =
         fault != null
@@ -113,13 +114,6 @@ public final class SimulatedAgents implements AgentRunner {
   /** Returns whether a non-recurring operation, or an injected hang, is in progress. */
   boolean isBusy() {
     return operationsInProgress > 0;
-  }
-
-  private static boolean entersState(OperationRequest request) {
-    return switch (request.type()) {
-      case START, PROMOTE, MIGRATE_FROM -> true;
-      default -> false;
-    };
   }
 
   /** Sets the promotion score after an operation, as the agent of a promotable resource does. */

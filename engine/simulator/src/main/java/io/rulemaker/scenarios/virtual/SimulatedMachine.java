@@ -145,22 +145,7 @@ public final class SimulatedMachine {
 
   /** Returns the store of started resources, which is held in memory and lost on power-off. */
   StartedResourceStore started() {
-    return new StartedResourceStore() {
-      @Override
-      public List<HeldResource> load() {
-        return List.copyOf(started.values());
-      }
-
-      @Override
-      public void keep(HeldResource entry) {
-        started.put(entry.hold().resource(), entry);
-      }
-
-      @Override
-      public void forget(String resource) {
-        started.remove(resource);
-      }
-    };
+    return new StartedResourceStore.InMemory(started);
   }
 
   /** Returns the cluster state as seen by this machine's member. */

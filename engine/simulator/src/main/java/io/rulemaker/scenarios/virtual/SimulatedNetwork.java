@@ -2,7 +2,6 @@ package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,17 +17,23 @@ import java.util.SortedMap;
  * class, but neither delivery nor a common view is guaranteed. Each endpoint detects joins and
  * failures independently and with a delay.
  *
- * <p>This class injects the faults. {@link NetworkTopology} records them, {@link MessageDelivery}
- * carries the messages, and each {@link Endpoint} maintains the view of its service.
+ * <p>This class injects and records the faults, {@link MessageDelivery} carries the messages, and
+ * each {@link Endpoint} maintains the view of its service.
  */
 public final class SimulatedNetwork {
   private final VirtualTime time;
   private final RandomChoices random;
-  private final NetworkTopology topology = new NetworkTopology();
+  private final Set<Link> cut = new HashSet<>();
+
+  /** The isolated machines. A machine appears several times if its faults overlap. */
+  private final List<String> isolated = new ArrayList<>();
+
   private final MessageDelivery delivery;
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final Set<String> frozenViews = new HashSet<>();
   private Endpoint transactionOwner;
+  private Set<String> cutOff = Set.of();
+  private boolean brokers;
   private long attachCount;
   private long reconnectDeadlineMs;
 
@@ -53,16 +58,12 @@ public final class SimulatedNetwork {
   public SimulatedNetwork(VirtualTime time, RandomChoices random, Trace trace) {
     this.time = time;
     this.random = random;
-    this.delivery = new MessageDelivery(topology, time, random, trace);
+    this.delivery = new MessageDelivery(this, time, random, trace);
   }
 
   /** Returns the component that delays, drops and duplicates messages. */
   public MessageDelivery delivery() {
     return delivery;
-  }
-
-  NetworkTopology topology() {
-    return topology;
   }
 
   /** Returns the endpoints of the running services, oldest first. */
@@ -102,17 +103,17 @@ public final class SimulatedNetwork {
    * dropped.
    */
   public void useBrokers() {
-    topology.useBrokers();
+    brokers = true;
   }
 
   public boolean usesBrokers() {
-    return topology.usesBrokers();
+    return brokers;
   }
 
   /** Drops all messages from one machine to another; has no effect with brokers. */
   public void cut(String from, String to) {
     if (!usesBrokers()) {
-      topology.cut(new Link(from, to));
+      cut.add(new Link(from, to));
       scheduleReachabilityChecks();
     }
   }
@@ -121,7 +122,7 @@ public final class SimulatedNetwork {
    * Disconnects a machine from all other machines and from the brokers, until {@link #reconnect}.
    */
   public void isolate(String machine) {
-    topology.isolate(machine);
+    isolated.add(machine);
     for (Endpoint end : endpoints) {
       if (usesBrokers() && end.machine().equals(machine)) {
         end.loseBrokers();
@@ -135,7 +136,7 @@ public final class SimulatedNetwork {
    * reconnected as many times.
    */
   public void reconnect(String machine) {
-    if (!topology.reconnect(machine)) {
+    if (!isolated.remove(machine)) {
       return;
     }
     for (Endpoint end : endpoints) {
@@ -192,20 +193,30 @@ public final class SimulatedNetwork {
     return Math.max(0, reconnectDeadlineMs - time.nowMs());
   }
 
-  /** Returns whether two machines can exchange messages in both directions. */
-  public boolean areConnected(String one, String other) {
-    return one.equals(other) || !(topology.isCut(one, other) || topology.isCut(other, one));
-  }
-
-  /** Returns whether a machine can send messages to another one, but receives none from it. */
-  public boolean canOnlySend(String from, String to) {
-    return !topology.isCut(from, to) && topology.isCut(to, from);
-  }
-
   /** Returns whether any link is cut or any machine is isolated. */
   public boolean isCut() {
-    return !topology.isIntact();
+    return !cut.isEmpty() || !cutOff.isEmpty() || !isolated.isEmpty();
   }
+
+  /** Returns whether any fault blocks the messages from one machine to another. */
+  public boolean isCut(String from, String to) {
+    return cut.contains(new Link(from, to))
+        || isCutOff(from)
+        || isCutOff(to)
+        || isIsolated(from)
+        || isIsolated(to);
+  }
+
+  boolean isCutOff(String machine) {
+    return cutOff.contains(machine);
+  }
+
+  boolean isIsolated(String machine) {
+    return isolated.contains(machine);
+  }
+
+  /** A directed link between two machines. */
+  record Link(String from, String to) {}
 
   /** Returns whether every endpoint has joined and no view change is pending. */
   public boolean isSettled() {
@@ -230,7 +241,7 @@ public final class SimulatedNetwork {
    * Views change without a detection delay.
    */
   public void cutOff(Set<String> machines) {
-    topology.setCutOff(machines);
+    cutOff = Set.copyOf(machines);
     for (Endpoint end : endpoints) {
       if (!isViewFrozen(end.machine())) {
         end.updateViewNow();
@@ -241,7 +252,7 @@ public final class SimulatedNetwork {
   /** Restores all cut links of a machine and removes its added latency. */
   public void heal(String machine) {
     delivery.slow(machine, 0);
-    for (Link link : topology.cutLinks()) {
+    for (Link link : List.copyOf(cut)) {
       if (link.from().equals(machine) || link.to().equals(machine)) {
         heal(link.from(), link.to());
       }
@@ -250,9 +261,9 @@ public final class SimulatedNetwork {
 
   /** Restores all cut links and ends all isolations. */
   public void heal() {
-    topology.isolated().forEach(this::reconnect);
-    List<Link> healed = topology.cutLinks();
-    healed.forEach(topology::restore);
+    List.copyOf(isolated).forEach(this::reconnect);
+    List<Link> healed = List.copyOf(cut);
+    cut.clear();
     healed.stream().sorted(Comparator.comparing(Link::toString)).forEach(delivery::deliverHeld);
     scheduleReachabilityChecks();
   }
@@ -260,7 +271,7 @@ public final class SimulatedNetwork {
   /** Restores the link from one machine to another. */
   public void heal(String from, String to) {
     Link link = new Link(from, to);
-    if (topology.restore(link)) {
+    if (cut.remove(link)) {
       delivery.deliverHeld(link);
       scheduleReachabilityChecks();
     }

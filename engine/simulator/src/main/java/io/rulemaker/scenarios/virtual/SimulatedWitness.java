@@ -61,10 +61,8 @@ public final class SimulatedWitness {
     trace.log(
         "witness",
         () ->
-            "received "
-                + TraceFormatter.of(request)
-                + " and responded "
-                + TraceFormatter.of(response));
+            "received %s and responded %s"
+                .formatted(TraceFormatter.of(request), TraceFormatter.of(response)));
     afterLatency(
         () -> {
           if (!outboundBlocked.contains(node)) {

@@ -17,16 +17,9 @@ import java.util.Objects;
  * Changes transient attributes in the running cluster (L-26). Updates that change nothing are
  * skipped, because every change triggers a scheduler run.
  */
-final class LiveAttributes {
-  private final LiveCluster cluster;
-  private final Element cib;
+record LiveAttributes(LiveCluster cluster, Element cib) {
 
   /** Creates an updater that compares with a CIB which the caller has just read. */
-  LiveAttributes(LiveCluster cluster, Element cib) {
-    this.cluster = cluster;
-    this.cib = cib;
-  }
-
   /**
    * An update of a transient attribute.
    *

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import com.google.common.collect.Lists;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
@@ -15,7 +16,6 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.Constraints;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ final class ConstraintTree {
 
   /** Returns the colocations of a resource, either as the primary or as the dependent. */
   static List<Colocation> colocations(Cluster cluster, Resource resource, boolean asPrimary) {
-    return reversed(cluster.colocations).stream()
+    return Lists.reverse(cluster.colocations).stream()
         .filter(colocation -> other(colocation, !asPrimary) == resource)
         .sorted(Comparator.comparing(colocation -> other(colocation, asPrimary), BY_IMPORTANCE))
         .toList();
@@ -54,12 +54,6 @@ final class ConstraintTree {
 
   private static Resource other(Colocation colocation, boolean asPrimary) {
     return asPrimary ? colocation.dependent() : colocation.primary();
-  }
-
-  static <T> List<T> reversed(List<T> list) {
-    List<T> copy = new ArrayList<>(list);
-    Collections.reverse(copy);
-    return copy;
   }
 
   void print() {
@@ -83,9 +77,9 @@ final class ConstraintTree {
                     each.resource() == resource
                         && !each.id().equals(cluster.options().healthStrategy))
             .toList();
-    for (LocationPreference location : reversed(locations)) {
+    for (LocationPreference location : Lists.reverse(locations)) {
       String id = displayId(location, locations);
-      for (Node node : reversed(cluster.nodes)) {
+      for (Node node : Lists.reverse(cluster.nodes)) {
         if (location.scores().containsKey(node)) {
           String score = Score.text(location.scores().get(node));
           lines.add(

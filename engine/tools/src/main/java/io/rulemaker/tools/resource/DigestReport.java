@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import com.google.common.collect.Lists;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.DigestText;
@@ -101,7 +102,7 @@ record DigestReport(Request request) {
     // Insertion order matters, because it determines how the hash table resolves collisions.
     Map<String, String> configured = new LinkedHashMap<>();
     for (Element set :
-        ConstraintTree.reversed(resource.config.definition().children("instance_attributes"))) {
+        Lists.reverse(resource.config.definition().children("instance_attributes"))) {
       set.children("nvpair").forEach(pair -> configured.put(pair.get("name"), null));
     }
     Map<String, String> digested = DigestedParameters.of(cluster, resource, node);

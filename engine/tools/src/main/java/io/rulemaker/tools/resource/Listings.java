@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import com.google.common.collect.Lists;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.ResourceText;
 import io.rulemaker.analysis.report.ResourceXml;
@@ -108,7 +109,7 @@ record Listings(Request request) {
       request.output.error("resource %s %s".formatted(id, state));
     }
     OutlineWriter out = nodes.isEmpty() ? null : request.list("Nodes");
-    for (Node node : ConstraintTree.reversed(nodes)) {
+    for (Node node : Lists.reverse(nodes)) {
       boolean promoted =
           resource.primitives().stream()
               .anyMatch(part -> part.role() == Role.PROMOTED && part.seen.activeOn.contains(node));

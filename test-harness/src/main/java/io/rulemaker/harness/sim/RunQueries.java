@@ -1,0 +1,74 @@
+package io.rulemaker.harness.sim;
+
+import static io.rulemaker.scenarios.virtual.CibQueries.isFenceDevice;
+import static io.rulemaker.scenarios.virtual.CibQueries.section;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** CIB queries for the operators and checkers of simulation runs. */
+public final class RunQueries {
+  /** The prefix of the dummy cluster option that identifies each simulated change. */
+  public static final String MARKER_PREFIX = "change-";
+
+  private RunQueries() {}
+
+  /** Returns the names of the dummy options that identify the simulated changes in a CIB. */
+  public static Set<String> markers(Element cib) {
+    Element options = section(cib, "crm_config");
+    Set<String> markers =
+        new TreeSet<>(NameValueBlocks.all(options, "cluster_property_set").keySet());
+    markers.removeIf(name -> !name.startsWith(MARKER_PREFIX));
+    return markers;
+  }
+
+  /** Returns whether a node is in the configuration. Executors are added when they first join. */
+  public static boolean hasNode(Element cib, String name) {
+    return section(cib, "nodes").children("node").stream()
+        .anyMatch(node -> name.equals(node.get("uname")));
+  }
+
+  /** Returns the top-level primitives and groups, excluding fence devices. */
+  public static List<String> movableResources(Element cib) {
+    return section(cib, "resources").children().stream()
+        .filter(top -> (top.is("primitive") || top.is("group")) && !isFenceDevice(top))
+        .map(Element::id)
+        .toList();
+  }
+
+  /** Returns the node states in a canonical text form. */
+  public static String status(Element cib) {
+    Element status = cib.child("status");
+    List<String> lines = new ArrayList<>();
+    if (status != null) {
+      for (Element state : status.children("node_state")) {
+        state.walk(
+            element -> {
+              if (!element.is("lrm") && !element.is("lrm_resources")) {
+                lines.add(path(element) + CibWriter.write(element.copyWithoutChildren()));
+              }
+            });
+      }
+    }
+    lines.sort(null);
+    return String.join("", lines);
+  }
+
+  private static String path(Element element) {
+    StringBuilder path = new StringBuilder();
+    for (Element e = element.parent(); e != null && !e.is("status"); e = e.parent()) {
+      path.insert(0, e.id() + "/");
+    }
+    return path.toString();
+  }
+
+  public static String text(Element cib) {
+    Element configuration = cib.child("configuration");
+    return configuration == null ? "" : CibWriter.write(configuration);
+  }
+}
