@@ -238,8 +238,7 @@ public final class OperationRunner {
             callAgent(action, started.effectiveRequest(action.request()), whenDone);
           } else {
             String reason = "the changed agent or parameters do not find the running instance";
-            whenDone.accept(
-                action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
+            whenDone.accept(action, OperationResult.error(reason));
           }
         });
   }
