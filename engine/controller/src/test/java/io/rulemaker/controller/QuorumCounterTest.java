@@ -36,7 +36,7 @@ class QuorumCounterTest {
 
   @Test
   void newMemberBecomesVoterOnlyAfterItHasCaughtUp() {
-    QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
+    QuorumCounter votes = counter(Settings.majorityOf(FOUR));
     votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
     votes.setRecovering("c", true);
     votes.setRecovering("d", true);

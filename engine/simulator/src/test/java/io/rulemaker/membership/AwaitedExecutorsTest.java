@@ -32,7 +32,7 @@ class AwaitedExecutorsTest {
         ScriptedCluster.cib(true)
             .replace("<constraints/>", PLACES)
             .replace("</cluster_property_set>", options + "</cluster_property_set>");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.addExecutor("y");
     cluster.startAll();
@@ -133,7 +133,7 @@ class AwaitedExecutorsTest {
   @Test
   void executorThatCannotRegisterIsLostAndStopsItsResourcesWithoutFencing() {
     String cib = ScriptedCluster.cib(false).replace("<constraints/>", PLACES);
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which nodes are fenced when the Kafka brokers are unavailable to all nodes, or to one. */
 class BrokerOutageTest {
   private final ScriptedCluster cluster =
-      new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c");
+      new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c");
 
   private void start() {
     cluster.virtual.network().useBrokers();
@@ -106,7 +106,7 @@ class BrokerOutageTest {
 
   @Test
   void onlyMemberDoesNotFenceExecutorDuringOutage() {
-    ScriptedCluster alone = new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a");
+    ScriptedCluster alone = new ScriptedCluster(ScriptedCluster.cib(true), "a");
     alone.virtual.network().useBrokers();
     alone.addExecutor("x");
     alone.startAll();
@@ -130,7 +130,7 @@ class BrokerOutageTest {
   }
 
   private static ScriptedCluster start(String cib, String... members) {
-    ScriptedCluster started = new ScriptedCluster(false, false, cib, members);
+    ScriptedCluster started = new ScriptedCluster(cib, members);
     started.virtual.network().useBrokers();
     started.startAll();
     started.settle();

@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,7 +23,7 @@ class CutOffTest {
     String cib =
         ScriptedCluster.cib(false)
             .replace("</cluster_property_set>", option + "</cluster_property_set>");
-    ScriptedCluster cluster = new ScriptedCluster(true, false, cib, "a", "b");
+    ScriptedCluster cluster = new ScriptedCluster(Set.of(TWO_NODE), cib, "a", "b");
     cluster.startAll();
     cluster.settle();
     assertEquals("a", cluster.machine("b").state().leader());
@@ -102,8 +103,7 @@ class CutOffTest {
   /** During the outage each member led its own partition and considered the executors lost. */
   @Test
   void reconnectsExecutorsAfterLongBusOutage() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false), "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

@@ -79,7 +79,7 @@ class DecisionInputsTest {
    */
   @Test
   void recordsExecutionDateForReproducibleReplay() {
-    ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();
     for (SaveInput input : cluster.savedInputs) {

@@ -102,8 +102,7 @@ class DefaultTimingTest {
   }
 
   private static ScriptedCluster withFenceDevice(String home) {
-    return started(
-        new ScriptedCluster(false, false, ScriptedCluster.cib(true, home), "a", "b", "c"));
+    return started(new ScriptedCluster(ScriptedCluster.cib(true, home), "a", "b", "c"));
   }
 
   private static ScriptedCluster started(ScriptedCluster cluster) {

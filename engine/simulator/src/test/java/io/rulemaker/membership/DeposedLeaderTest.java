@@ -37,7 +37,7 @@ class DeposedLeaderTest {
   @BeforeEach
   void begin() {
     String cib = ScriptedCluster.cib(true).replace("<constraints/>", PLACES);
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

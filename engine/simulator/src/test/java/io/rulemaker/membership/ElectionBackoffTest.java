@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ElectionBackoffTest {
   private final ScriptedCluster cluster =
-      new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c", "d", "e");
+      new ScriptedCluster(ScriptedCluster.cib(false), "a", "b", "c", "d", "e");
   private final Set<Long> terms = new HashSet<>();
 
   /** Without heartbeats, every election fails, as if its winner were too busy to send any. */

@@ -44,7 +44,7 @@ class ExecutorLifecycleTest {
         ScriptedCluster.cib(true)
             .replace("</resources>", resources)
             .replace("<constraints/>", "<constraints>" + location + "</constraints>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

@@ -34,7 +34,7 @@ class ExecutorNodeTest {
    */
   static ScriptedCluster cluster(boolean fencing) {
     String cib = ScriptedCluster.cib(fencing).replace("<constraints/>", ONLY_EXECUTORS);
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.addExecutor("y");
     cluster.startAll();
@@ -233,7 +233,7 @@ class ExecutorNodeTest {
         ScriptedCluster.cib(true)
             .replace("</resources>", storage + "</resources>")
             .replace("<constraints/>", ONLY_EXECUTORS.replace("</constraints>", constraints));
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> cluster.nodesOf("db").size() == 1);
@@ -262,7 +262,7 @@ class ExecutorNodeTest {
         ScriptedCluster.cib(true)
             .replace("</resources>", slow)
             .replace("<constraints/>", ONLY_EXECUTORS.replace("\"db\"", "\"slow\""));
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> cluster.nodesOf("slow").contains("x"));
@@ -332,12 +332,7 @@ class ExecutorNodeTest {
     String web = "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
     ScriptedCluster cluster =
         new ScriptedCluster(
-            false,
-            false,
-            with("batch-limit", "1").replace("</resources>", web + "</resources>"),
-            "a",
-            "b",
-            "c");
+            with("batch-limit", "1").replace("</resources>", web + "</resources>"), "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
@@ -376,7 +371,7 @@ class ExecutorNodeTest {
   @Test
   void stopsResourcesBeforeLeavingWithoutLeader() {
     String cib = with("no-quorum-policy", "ignore");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
@@ -443,7 +438,7 @@ class ExecutorNodeTest {
                 ONLY_EXECUTORS.replace(
                     "</constraints>",
                     "<rsc_location id=\"l\" rsc=\"db\" score=\"100\" node=\"x\"/></constraints>"));
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.addExecutor("y");
     cluster.startAll();

@@ -60,7 +60,7 @@ class ExecutorParametersTest {
             .replaceFirst(
                 "(?s)<resources>.*</resources>", "<resources>" + resources + "</resources>")
             .replace("<constraints/>", "<constraints>" + constraints + "</constraints>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

@@ -37,7 +37,7 @@ class ExecutorPromotionTest {
         ScriptedCluster.cib(true)
             .replace("<resources>", RESOURCES)
             .replace("<constraints/>", CONSTRAINTS);
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     ActualState actual = cluster.virtual.actualState();
     cluster.addExecutor("x");
     cluster.startAll();

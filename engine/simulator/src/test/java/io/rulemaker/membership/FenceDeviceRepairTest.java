@@ -1,5 +1,7 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.WAIT_FOR_ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -30,7 +32,11 @@ class FenceDeviceRepairTest {
   }
 
   private void start(String hosts, String... nodes) {
-    cluster = new ScriptedCluster(nodes.length == 2, true, cib(hosts), nodes);
+    cluster =
+        new ScriptedCluster(
+            nodes.length == 2 ? Set.of(TWO_NODE, WAIT_FOR_ALL) : Set.of(WAIT_FOR_ALL),
+            cib(hosts),
+            nodes);
     cluster.startAll();
     cluster.settle();
     a = cluster.machine("a");

@@ -16,8 +16,7 @@ class FullDiskTest {
   private ScriptedCluster cluster;
 
   private void start(String preferred) {
-    cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(true, preferred), "a", "b", "c");
+    cluster = new ScriptedCluster(ScriptedCluster.cib(true, preferred), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     assertEquals(Set.of(preferred), cluster.nodesOf("db"));
@@ -82,7 +81,7 @@ class FullDiskTest {
   @Test
   void executorAcceptsNewLeader() {
     String cib = ScriptedCluster.cib(true, "x").replaceFirst("<nodes>.*</nodes>", "<nodes/>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> x.running().contains("db"));

@@ -19,7 +19,7 @@ class IgnoredQuorumTest {
   private static ScriptedCluster ignoring(boolean fencing, String... members) {
     String option = "<nvpair id='q' name='no-quorum-policy' value='ignore'/>";
     String cib = ScriptedCluster.cib(fencing, "a").replace("</cluster_p", option + "</cluster_p");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, members);
+    ScriptedCluster cluster = new ScriptedCluster(cib, members);
     cluster.startAll();
     cluster.settle();
     return cluster;

@@ -1,5 +1,7 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.WAIT_FOR_ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -88,8 +90,7 @@ class LeaderLossTest {
    */
   @Test
   void retriesVoteRequestToMemberThatDetectsFailureLate() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "b"), "a", "b", "c");
 
     cluster.startAll();
     cluster.settle();
@@ -112,8 +113,7 @@ class LeaderLossTest {
    */
   @Test
   void doesNotWaitForActionThatWasNeverDelivered() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "c"), "a", "b", "c");
 
     cluster.startAll();
     cluster.settle();
@@ -136,8 +136,7 @@ class LeaderLossTest {
   /** Regression test: unconfigured resources are not probed, so the resource ran indefinitely. */
   @Test
   void stopsDeletedResourceAlthoughStopActionWasLost() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
@@ -152,8 +151,7 @@ class LeaderLossTest {
 
   @Test
   void stopsDeletedResourceWhoseStopWaitsForHungMonitor() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.virtual.actualState().arm(new AgentFault("db", "c", "monitor", 0, true, "", 1));
     cluster.startAll();
     cluster.until(() -> performed(cluster).contains("c db_monitor_10000"));
@@ -172,8 +170,7 @@ class LeaderLossTest {
 
   @Test
   void newLeaderDoesNotRepeatStopOfDeletedResource() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     List<String> calls = new ArrayList<>();
@@ -240,8 +237,7 @@ class LeaderLossTest {
 
   @Test
   void redirectsOperationResultToNewLeader() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false, "b"), "a", "b", "c");
     cluster.startAll();
     cluster.until(() -> cluster.performed.stream().anyMatch(LeaderLossTest::isStart));
     assertEquals("a", cluster.machine("b").state().leader());
@@ -313,7 +309,8 @@ class LeaderLossTest {
 
   @Test
   void keepsQuorumWithOneOfTwoNodesOnceBothWereSeen() {
-    ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
+    ScriptedCluster cluster =
+        new ScriptedCluster(Set.of(TWO_NODE, WAIT_FOR_ALL), ScriptedCluster.cib(true), "a", "b");
     cluster.machine("a").start();
     cluster.run(60_000);
     assertEquals("a", cluster.machine("a").state().leader());
@@ -332,7 +329,7 @@ class LeaderLossTest {
   @Test
   void propagatesWaitForAllStateToJoiningMember() {
     ScriptedCluster cluster =
-        new ScriptedCluster(false, true, ScriptedCluster.cib(false), "a", "b", "c");
+        new ScriptedCluster(Set.of(WAIT_FOR_ALL), ScriptedCluster.cib(false), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     cluster.machine("c").powerOff();

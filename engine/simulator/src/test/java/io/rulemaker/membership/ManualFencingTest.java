@@ -37,7 +37,7 @@ class ManualFencingTest {
     String cib =
         ScriptedCluster.cib(true)
             .replace("</cluster_property_set>", timeout + "</cluster_property_set>");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.startAll();
     cluster.settle();
 

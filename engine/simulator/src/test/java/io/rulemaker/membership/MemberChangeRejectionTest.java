@@ -86,7 +86,7 @@ class MemberChangeRejectionTest {
 
   @Test
   void keepsLastUpToDateMemberThatDisconnectedMembersKnow() {
-    cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "y", "z");
+    cluster = new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c", "y", "z");
     cluster.startAll();
     cluster.settle();
     for (String node : List.of("y", "z")) {

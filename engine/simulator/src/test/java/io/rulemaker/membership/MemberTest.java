@@ -27,7 +27,7 @@ class MemberTest {
 
   @Test
   void startsResourcesInSingleMemberCluster() {
-    ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();
     assertEquals(Set.of("a"), cluster.nodesOf("db"));

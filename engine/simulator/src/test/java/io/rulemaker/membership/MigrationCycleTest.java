@@ -43,7 +43,7 @@ class MigrationCycleTest {
         ScriptedCluster.cib(false)
             .replace("<resources>", RESOURCES)
             .replace("<constraints/>", CONSTRAINTS);
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     assertEquals(Set.of("a"), cluster.nodesOf("vm"));

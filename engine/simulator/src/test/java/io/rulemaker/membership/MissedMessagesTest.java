@@ -24,7 +24,7 @@ class MissedMessagesTest {
         ScriptedCluster.cib(false, "b")
             .replace("score=\"100\" node=\"b\"", "score=\"-INFINITY\" node=\"a\"")
             .replace("</constraints>", ONLY_ON_B + "</constraints>");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, onlyOnB, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(onlyOnB, "a", "b", "c");
     cluster.startAll();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("b")));
     cluster.settle();

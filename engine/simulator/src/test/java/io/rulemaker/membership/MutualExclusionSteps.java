@@ -59,7 +59,7 @@ abstract class MutualExclusionSteps {
   void start(String text) {
     Element cib = parse(text);
     cib.getOrCreateChild("status");
-    cluster = new ScriptedCluster(false, false, CibWriter.write(cib), "a", "b", "c");
+    cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

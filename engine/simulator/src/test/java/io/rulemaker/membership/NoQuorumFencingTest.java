@@ -18,7 +18,7 @@ class NoQuorumFencingTest {
   private ScriptedCluster cluster;
 
   private void start(String preferred, String... members) {
-    cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(true, preferred), members);
+    cluster = new ScriptedCluster(ScriptedCluster.cib(true, preferred), members);
     cluster.startAll();
     cluster.settle();
     cluster.setProperty("no-quorum-policy", "fence");
@@ -111,7 +111,7 @@ class NoQuorumFencingTest {
   @Test
   void isolatedLeaderDoesNotFenceExecutorOfMajority() {
     String cib = ScriptedCluster.cib(true, "x").replaceFirst("<nodes>.*</nodes>", "<nodes/>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> x.running().contains("db"));

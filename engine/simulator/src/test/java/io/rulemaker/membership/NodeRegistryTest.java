@@ -1,5 +1,7 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.WAIT_FOR_ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +22,7 @@ class NodeRegistryTest {
   /** Returns a three-member cluster with fencing, whose resource prefers c. */
   private static ScriptedCluster three() {
     String cib = ScriptedCluster.cib(true, "c");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
@@ -171,7 +173,8 @@ class NodeRegistryTest {
   /** Permission to leave does not prove that a node has left, because the message may be lost. */
   @Test
   void fencesNodeThatNeverConfirmsShutdown() {
-    ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
+    ScriptedCluster cluster =
+        new ScriptedCluster(Set.of(TWO_NODE, WAIT_FOR_ALL), ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
     cluster.fencingWorks(false);
@@ -194,7 +197,8 @@ class NodeRegistryTest {
 
   @Test
   void exitsWhenLeaveRequestIsNotAcknowledged() {
-    ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
+    ScriptedCluster cluster =
+        new ScriptedCluster(Set.of(TWO_NODE, WAIT_FOR_ALL), ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
     // While its disk fails, the leader cannot remove b from the registry.

@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -284,7 +285,9 @@ class PlannedStopTest {
         assertDoesNotThrow(
             () -> ClusterReader.parse(text.toString(), "the test", ClusterReader.Status.NONE));
     cib.getOrCreateChild("status");
-    cluster = new ScriptedCluster(names.length == 2, false, CibWriter.write(cib), names);
+    cluster =
+        new ScriptedCluster(
+            names.length == 2 ? Set.of(TWO_NODE) : Set.of(), CibWriter.write(cib), names);
     start(names);
   }
 }

@@ -66,7 +66,7 @@ class RandomSchedulerTest {
     random = new Random(seed);
     Element cib = ClusterReader.parse(CONFIGURATION, "the test", ClusterReader.Status.NONE);
     cib.getOrCreateChild("status");
-    cluster = new ScriptedCluster(false, false, CibWriter.write(cib), "a", "b", "c");
+    cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
     cluster.virtual.setDeciderFactory(
         policies -> snapshot -> withMistakes(new Scheduler(policies), snapshot));
     cluster.addExecutor("x");

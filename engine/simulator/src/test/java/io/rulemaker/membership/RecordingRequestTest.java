@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the leader returns to a client that follows its recording. */
 class RecordingRequestTest {
   private final ScriptedCluster cluster =
-      new ScriptedCluster(false, false, ScriptedCluster.cib(true, "c"), "a", "b", "c");
+      new ScriptedCluster(ScriptedCluster.cib(true, "c"), "a", "b", "c");
   private String client = "a";
 
   @Test

@@ -67,7 +67,7 @@ class RejoinDuringDecisionTest {
     String cib =
         ScriptedCluster.cib(fencing)
             .replace("<constraints/>", "<constraints>" + location + "</constraints>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     if (!MEMBERS.contains(node)) {
       cluster.addExecutor(node);
     }

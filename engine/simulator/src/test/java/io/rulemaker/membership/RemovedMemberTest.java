@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 class RemovedMemberTest {
   @Test
   void isNeitherAwaitedNorFencedAfterItLearnsOfItsRemoval() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c", "d");
     cluster.startAll();
     cluster.settle();
     Machine outdated = cluster.machine("a");

@@ -236,13 +236,30 @@ final class ScriptedCluster implements Watcher {
 
   /** Returns a cluster of members a, b and c that have no configuration and are powered off. */
   static ScriptedCluster withoutConfiguration() {
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib(true), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib(true), "a", "b", "c");
     cluster.machines.values().forEach(machine -> machine.disk(null));
     return cluster;
   }
 
-  ScriptedCluster(boolean twoNode, boolean waitForAll, String cib, String... names) {
-    this(new QuorumCounter.Settings(Set.of(names), twoNode, waitForAll, false, null), cib);
+  enum QuorumOption {
+    TWO_NODE,
+    WAIT_FOR_ALL
+  }
+
+  /** Creates a cluster whose quorum is a simple majority. */
+  ScriptedCluster(String cib, String... names) {
+    this(Set.of(), cib, names);
+  }
+
+  ScriptedCluster(Set<QuorumOption> options, String cib, String... names) {
+    this(
+        new QuorumCounter.Settings(
+            Set.of(names),
+            options.contains(QuorumOption.TWO_NODE),
+            options.contains(QuorumOption.WAIT_FOR_ALL),
+            /* autoTieBreaker= */ false,
+            null),
+        cib);
   }
 
   ScriptedCluster(QuorumCounter.Settings quorum, String cib) {
@@ -282,7 +299,7 @@ final class ScriptedCluster implements Watcher {
 
   /** Returns a started and converged cluster of members a, b and c with the small configuration. */
   static ScriptedCluster three(boolean fencing) {
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib(fencing), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib(fencing), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     return cluster;

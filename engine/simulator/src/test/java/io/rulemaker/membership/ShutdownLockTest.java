@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what happens to a shutdown lock while its node is down; see also the scenarios. */
 class ShutdownLockTest {
   private final ScriptedCluster cluster =
-      new ScriptedCluster(false, false, ScriptedCluster.cib(true, "c"), "a", "b", "c");
+      new ScriptedCluster(ScriptedCluster.cib(true, "c"), "a", "b", "c");
 
   @BeforeEach
   void lockResourceToNodeThatItNoLongerPrefers() {

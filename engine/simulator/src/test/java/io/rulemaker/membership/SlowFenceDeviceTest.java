@@ -32,7 +32,7 @@ class SlowFenceDeviceTest {
         ScriptedCluster.cib(true, "c")
             .replace("fence_test\"/>", agent + "\">" + meta + TIMEOUTS)
             .replace("</constraints>", constraints + "</constraints>");
-    return new ScriptedCluster(false, false, cib, "a", "b", "c");
+    return new ScriptedCluster(cib, "a", "b", "c");
   }
 
   /** Returns a cluster in which db runs on c, and whose device is slow from now on. */

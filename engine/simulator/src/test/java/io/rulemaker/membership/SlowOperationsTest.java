@@ -14,7 +14,7 @@ class SlowOperationsTest {
     String cib =
         ScriptedCluster.cib(true, "c")
             .replace("<op id=\"m\" name=\"monitor\" interval=\"10s\"/>", operations);
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.startAll();
     return cluster;
   }

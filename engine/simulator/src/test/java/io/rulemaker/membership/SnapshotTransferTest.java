@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how often the configuration and the status are transferred, also over a slow bus. */
 class SnapshotTransferTest implements Watcher {
   private final ScriptedCluster cluster =
-      new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d", "e");
+      new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c", "d", "e");
   private final List<MemberOutput.Send> sent = new ArrayList<>();
   private final List<Message> broadcasts = new ArrayList<>();
 

@@ -19,7 +19,7 @@ class StatusBatchingTest {
     String resources =
         IntStream.range(1, RESOURCES).mapToObj(primitive::formatted).collect(Collectors.joining());
     String cib = ScriptedCluster.cib(false).replace("</resources>", resources + "</resources>");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c", "d", "e");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c", "d", "e");
     List<MemberMessage.StatusUpdate> updates = new ArrayList<>();
     cluster.virtual.watch(
         new Watcher() {

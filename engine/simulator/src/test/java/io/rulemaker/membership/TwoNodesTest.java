@@ -1,5 +1,7 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.WAIT_FOR_ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,6 +12,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +25,7 @@ class TwoNodesTest {
 
   static ScriptedCluster two(boolean fencing) {
     ScriptedCluster cluster =
-        new ScriptedCluster(true, true, ScriptedCluster.cib(fencing), "a", "b");
+        new ScriptedCluster(Set.of(TWO_NODE, WAIT_FOR_ALL), ScriptedCluster.cib(fencing), "a", "b");
     cluster.startAll();
     cluster.settle();
     return cluster;

@@ -43,7 +43,7 @@ class UnfencedExecutorTest {
             .replace("<resources>", "<resources>" + OTHER_RESOURCES)
             .replace("<constraints/>", CONSTRAINTS)
             .replace("</cluster_property_set>", BATCH_LIMIT + "</cluster_property_set>");
-    cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();

@@ -81,7 +81,7 @@ class UnfencedNodeOperationsTest {
   }
 
   private void loseActiveNode(Task activation) {
-    cluster = new ScriptedCluster(false, false, cib(activation == Task.PROMOTE), "a", "b", "c");
+    cluster = new ScriptedCluster(cib(activation == Task.PROMOTE), "a", "b", "c");
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.until(() -> nodesOf(activation).contains(lost));

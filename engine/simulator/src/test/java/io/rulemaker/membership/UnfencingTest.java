@@ -22,8 +22,6 @@ class UnfencingTest {
 
   private final ScriptedCluster cluster =
       new ScriptedCluster(
-          false,
-          false,
           ScriptedCluster.cib(true, "c").replaceFirst("<primitive id=\"power\"[^>]*>", DISK),
           "a",
           "b",

@@ -41,8 +41,7 @@ class UnsureLeaderTest {
   /** Regression test: a second node was told to retry a failed fencing although quorum was lost. */
   @Test
   void doesNotRetryFailedFencingWithoutQuorum() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c", "d");
     cluster.startAll();
     cluster.settle();
     cluster.fencingWorks(false);

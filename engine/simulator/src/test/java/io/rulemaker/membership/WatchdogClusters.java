@@ -1,5 +1,8 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,14 +17,14 @@ final class WatchdogClusters {
    * @param properties additional cluster properties, each as {@code name=value}
    */
   static ScriptedCluster three(String home, String... properties) {
-    return new ScriptedCluster(false, false, cib(home, properties), "a", "b", "c");
+    return new ScriptedCluster(cib(home, properties), "a", "b", "c");
   }
 
   /** Returns a cluster of members a and b and a witness, with the tutorial's 2 s watchdogs. */
   static ScriptedCluster twoWithWitness(String home) {
     // With freeze, an isolated member keeps db, so only its watchdog prevents a split brain.
     String cib = cib(home, "witness=w", "no-quorum-policy=freeze");
-    ScriptedCluster cluster = new ScriptedCluster(true, false, cib, "a", "b");
+    ScriptedCluster cluster = new ScriptedCluster(Set.of(TWO_NODE), cib, "a", "b");
     cluster.virtual.machines().forEach(machine -> machine.watchdog().forceTimeout(2_000));
     return cluster;
   }

@@ -96,7 +96,7 @@ class WatchdogFencingTest {
             .replaceFirst(
                 "<nvpair id=\"o1\"",
                 "<nvpair id='w' name='stonith-watchdog-timeout' value='10s'/>$0");
-    ScriptedCluster withDevice = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster withDevice = new ScriptedCluster(cib, "a", "b", "c");
     withDevice.startAll();
     withDevice.settle();
     withDevice.run(2_000);

@@ -219,7 +219,7 @@ class WatchdogHoldersTest {
   private void start(String home, String meta) {
     Element cib = cib(home, meta);
     cib.getOrCreateChild("status");
-    cluster = new ScriptedCluster(false, false, CibWriter.write(cib), "a", "b", "c");
+    cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     cluster.run(2_000);

@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -23,7 +24,7 @@ class WitnessTest {
                   + " value=\"far:7820\"/></cluster_property_set></crm_config>");
 
   private static ScriptedCluster two() {
-    ScriptedCluster cluster = new ScriptedCluster(true, false, CIB, "a", "b");
+    ScriptedCluster cluster = new ScriptedCluster(Set.of(TWO_NODE), CIB, "a", "b");
     cluster.startAll();
     cluster.settle();
     assertEquals("a b witness:w1", voters(cluster, "b"), cluster.describe());

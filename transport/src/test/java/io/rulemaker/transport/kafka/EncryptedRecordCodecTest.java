@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedRecordCodecTest {
   private static final byte[] ACTION = "an action".getBytes(StandardCharsets.UTF_8);
 
-  private static final Presence PRESENT = new Presence("a", "a1", 3, false, false, 20);
+  private static final Presence PRESENT = Presences.member("a", "a1", 3, 20);
   private static final TestKeys KEYS = TestKeys.temporary();
 
   private final EncryptedRecordCodec a = records("a", "a1", KEYS.identity("a"));
@@ -53,7 +53,7 @@ class EncryptedRecordCodecTest {
 
   private void assertRejected(
       EncryptedRecordCodec reader, EncryptedRecordCodec writer, String name) {
-    Presence present = new Presence(name, name + "1", -1, false, false, 20);
+    Presence present = Presences.member(name, name + "1", -1, 20);
     assertTrue(
         reader.message(read(writer.message("a", "a1", ACTION).orElseThrow())).isEmpty(), name);
     assertTrue(reader.presence(read(writer.presence(present))).isEmpty(), name);
@@ -63,8 +63,8 @@ class EncryptedRecordCodecTest {
   @Test
   void executorExchangesRecordsWithMembers() {
     EncryptedRecordCodec x = records("x", "x1", KEYS.identity("x"));
-    Presence executor = new Presence("x", "x1", -1, false, true, 20);
-    Presence member = new Presence("b", "b1", -1, false, false, 20);
+    Presence executor = Presences.executor("x", "x1", -1, 20);
+    Presence member = Presences.member("b", "b1", -1, 20);
     assertTrue(a.message(read(x.message("a", "a1", ACTION).orElseThrow())).isPresent());
     assertTrue(x.message(read(a.message("x", "x1", ACTION).orElseThrow())).isPresent());
     assertTrue(b.executorPresence(read(x.executorPresence(executor))).isPresent());
@@ -90,7 +90,7 @@ class EncryptedRecordCodecTest {
     for (String other : List.of("b", "y")) {
       assertRejected(a, records(other, other + "1", KEYS.identity("x")), other);
     }
-    Presence leave = new Presence("b", "b1", 3, true, false, 20);
+    Presence leave = Presences.leavingMember("b", "b1", 3, 20);
     ProducerRecord<byte[], byte[]> forged = records("b", "b1", KEYS.identity("x")).presence(leave);
     assertTrue(records("y", "y1", KEYS.identity("y")).presence(read(forged)).isEmpty());
   }
@@ -161,9 +161,7 @@ class EncryptedRecordCodecTest {
   void rejectsRecordsEncryptedWithDifferentKey() {
     EncryptedRecordCodec outsider = records("a", "a1", TestKeys.temporary().identity("a"));
     assertTrue(b.message(read(outsider.message("b", "b1", ACTION).orElseThrow())).isEmpty());
-    assertTrue(
-        b.presence(read(outsider.presence(new Presence("a", "a1", -1, false, false, 20))))
-            .isEmpty());
+    assertTrue(b.presence(read(outsider.presence(Presences.member("a", "a1", -1, 20)))).isEmpty());
   }
 
   @Test
@@ -182,11 +180,9 @@ class EncryptedRecordCodecTest {
 
   @Test
   void rejectsHeartbeatWithWrongSenderOrRecordType() {
-    ProducerRecord<byte[], byte[]> presence =
-        a.presence(new Presence("a", "a1", 3, false, false, 20));
+    ProducerRecord<byte[], byte[]> presence = a.presence(Presences.member("a", "a1", 3, 20));
     assertEquals(3, b.presence(read(presence)).orElseThrow().rank());
-    assertTrue(
-        b.presence(read(a.presence(new Presence("c", "c1", 3, false, false, 20)))).isEmpty());
+    assertTrue(b.presence(read(a.presence(Presences.member("c", "c1", 3, 20)))).isEmpty());
     assertTrue(b.presence(read(a.message("b", "b1", ACTION).orElseThrow())).isEmpty());
   }
 
@@ -196,13 +192,12 @@ class EncryptedRecordCodecTest {
    */
   @Test
   void rejectsReplayOfHeartbeatWrittenBeforeReaderStarted() {
-    ProducerRecord<byte[], byte[]> joined =
-        a.presence(new Presence("a", "a1", -1, false, false, 7));
-    ProducerRecord<byte[], byte[]> beat = a.presence(new Presence("a", "a1", 8, false, false, 9));
+    ProducerRecord<byte[], byte[]> joined = a.presence(Presences.member("a", "a1", -1, 7));
+    ProducerRecord<byte[], byte[]> beat = a.presence(Presences.member("a", "a1", 8, 9));
     b.setStartOffset("rulemaker.demo.presence", 10);
     assertTrue(b.presence(read(joined)).isEmpty());
     assertTrue(b.presence(read(beat)).isEmpty());
-    ProducerRecord<byte[], byte[]> alive = a.presence(new Presence("a", "a1", 8, false, false, 10));
+    ProducerRecord<byte[], byte[]> alive = a.presence(Presences.member("a", "a1", 8, 10));
     assertTrue(b.presence(read(alive)).isPresent());
   }
 
@@ -217,7 +212,7 @@ class EncryptedRecordCodecTest {
   @Test
   void requiresSignatureAfterStateChangeOrMissedHeartbeat() {
     b.presence(read(a.presence(PRESENT)));
-    ProducerRecord<byte[], byte[]> leave = a.presence(new Presence("a", "a1", 3, true, false, 20));
+    ProducerRecord<byte[], byte[]> leave = a.presence(Presences.leavingMember("a", "a1", 3, 20));
     assertEquals(Optional.empty(), b.presence(withBrokenSignature(leave)));
     assertTrue(b.presence(read(leave)).orElseThrow().leaving());
 
@@ -270,7 +265,7 @@ class EncryptedRecordCodecTest {
   @Test
   void readsAndWritesGoldenRecords(@TempDir Path directory) throws Exception {
     EncryptedRecordCodec writer = records("a", "a1", TestKeys.golden("a", directory));
-    Presence presence = new Presence("a", "a1", -1, false, true, 20);
+    Presence presence = Presences.executor("a", "a1", -1, 20);
     List<ProducerRecord<byte[], byte[]>> written =
         List.of(
             writer.message("b", "b1", ACTION).orElseThrow(),

@@ -13,11 +13,11 @@ class PresenceTrackerTest {
   private final PresenceTracker presenceTracker = new PresenceTracker(1_000);
 
   private static Presence join(String node) {
-    return new Presence(node, node + "1", -1, false, false, 0);
+    return Presences.member(node, node + "1", -1, 0);
   }
 
   private static Presence heartbeat(String node, long rank) {
-    return new Presence(node, node + "1", rank, false, false, 0);
+    return Presences.member(node, node + "1", rank, 0);
   }
 
   /** Records a heartbeat every 100 ms, so that the brokers appear to be available. */
@@ -117,7 +117,7 @@ class PresenceTrackerTest {
   void acceptsRestartedMemberAfterUnnoticedReplacementOfTopic() {
     presenceTracker.recordPresence(heartbeat("a", 500), 600, 10);
 
-    presenceTracker.recordPresence(new Presence("a", "a2", -1, false, false, 0), 3, 20);
+    presenceTracker.recordPresence(Presences.member("a", "a2", -1, 0), 3, 20);
 
     assertEquals("a2", presenceTracker.instance("a"));
   }
@@ -157,16 +157,16 @@ class PresenceTrackerTest {
   @Test
   void ignoresLeaveRecordFromPreviousInstance() {
     presenceTracker.recordPresence(join("a"), 1, 0);
-    presenceTracker.recordPresence(new Presence("a", "a0", 0, true, false, 0), 2, 0);
+    presenceTracker.recordPresence(Presences.leavingMember("a", "a0", 0, 0), 2, 0);
     assertEquals(List.of("a"), presenceTracker.members());
-    presenceTracker.recordPresence(new Presence("a", "a1", 1, true, false, 0), 3, 0);
+    presenceTracker.recordPresence(Presences.leavingMember("a", "a1", 1, 0), 3, 0);
     assertEquals(List.of(), presenceTracker.members());
   }
 
   @Test
   void readmitsExecutorThatDidNotNoticeItsTimeout() {
     PresenceTracker executors = new PresenceTracker(1_000);
-    Presence heartbeat = new Presence("x", "x#1", 7, false, true, 0);
+    Presence heartbeat = Presences.executor("x", "x#1", 7, 0);
     executors.recordPresence(heartbeat, 8, 10_000);
     for (long atMs = 10_250; atMs <= 12_500; atMs += 250) {
       executors.tick(atMs);
