@@ -72,7 +72,7 @@ start_jvm() {
     # Return the memory that the JIT compiler has freed to the system. This needs JDK 17.0.9.
     if "$java" $trim -version > /dev/null 2>&1; then options+=("$trim"); fi
     # Java 18 and later encode the parameters of agents as the locale specifies.
-    export LC_ALL=${LC_ALL:-C.UTF-8} 2> /dev/null
+    export RULEMAKER_LC_ALL=${LC_ALL:-C.UTF-8} LC_ALL=C.UTF-8 2> /dev/null
   fi
   replace_ascii_locale
   # The JVM refuses to start with two garbage collectors.

@@ -44,6 +44,8 @@ public final class AgentEnvironment {
                 "text"));
     if (own.containsKey("NOTIFY_SOCKET")) {
       environment.putAll(own);
+      // The launcher has replaced the locale of the unit, so that Java writes parameters in UTF-8.
+      environment.put("LC_ALL", own.getOrDefault("RULEMAKER_LC_ALL", "C.UTF-8"));
     }
     // The unit does not read these files, because a PATH or JAVA_HOME could break the service.
     environment.putAll(EnvironmentFile.read(etc, "sbd", "rulemaker"));

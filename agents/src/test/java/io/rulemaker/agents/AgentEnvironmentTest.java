@@ -47,4 +47,12 @@ class AgentEnvironmentTest {
                 "p"),
             etc));
   }
+
+  @Test
+  void agentsGetTheLocaleOfTheUnit() {
+    Map<String, String> own =
+        Map.of("NOTIFY_SOCKET", "s", "LC_ALL", "C.UTF-8", "RULEMAKER_LC_ALL", "C");
+
+    assertEquals("C", AgentEnvironment.ofHost(own, etc).get("LC_ALL"));
+  }
 }

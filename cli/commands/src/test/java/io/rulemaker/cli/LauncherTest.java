@@ -203,6 +203,13 @@ class LauncherTest {
     assertTrue(output.contains("A.java has changed since the last build"), output);
   }
 
+  @Test
+  void serviceUsesUtf8AndKeepsItsLocaleForAgents() throws IOException {
+    Launchers.install(home, "echo $LC_ALL $RULEMAKER_LC_ALL");
+
+    assertEquals("C.UTF-8 C\n", shell("LC_ALL=C ./rulemaker node run").output());
+  }
+
   /** Installs a JVM that runs the given arguments with the argument files of the launcher. */
   private void installWithRealJvm(String arguments) throws IOException {
     Launchers.install(
