@@ -40,6 +40,7 @@ import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.fixtures.GoldenFile;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
@@ -175,7 +176,13 @@ class WireFormatTest {
         new Reply.Versions(
             List.of(
                 new Reply.StoredVersion(
-                    "0.7", "2026-11-21T12:00:00Z", "root", "a change", List.of(), null))),
+                    "0.7",
+                    "2026-11-21T12:00:00Z",
+                    "root",
+                    "a change",
+                    ChangePurpose.EDIT,
+                    List.of(),
+                    null))),
         new Reply.Done("web was moved"),
         new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"),
         new MemberMessage.Hello("web1#3", 65, new ConfigurationVersion(0, 65, 3, 1), "next=1 a#0="),

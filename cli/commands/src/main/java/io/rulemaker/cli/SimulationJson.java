@@ -7,6 +7,7 @@ import io.rulemaker.admin.status.StatusJson;
 import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -120,7 +121,7 @@ final class SimulationJson implements SimulationListener {
   }
 
   @Override
-  public void executed(GraphAction action, String line) {
+  public void executed(GraphAction action, ActionNames names) {
     ObjectNode node =
         root.withArray("actions")
             .addObject()
@@ -135,7 +136,7 @@ final class SimulationJson implements SimulationListener {
     if (action.intervalMs() > 0) {
       node.put("intervalMs", action.intervalMs());
     }
-    node.put("text", line);
+    node.put("text", names.line(action));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.scheduler.model.Resource;
@@ -108,7 +109,9 @@ public final class ConfigurationChanges {
   private static void revertLast(ChangeContext context) throws EditException {
     OperatorChange last = OperatorChange.last(context.connection());
     // Omit the reason of an earlier undo, so that descriptions do not grow with each undo.
-    String what = last.what().replaceFirst("^(Reverted version \\S+) .*", "$1");
+    boolean wasUndo = last.purpose().kind() == ChangePurpose.Kind.UNDO;
+    String what = wasUndo ? "Reverted version " + last.purpose().subject() : last.what();
+    context.purpose(ChangePurpose.Kind.UNDO, last.after());
     DocumentChanges.replaceWith(
             "Reverted version %s (%s)".formatted(last.after(), what),
             state -> last.revertedIn(state.cib(), context.connection()))

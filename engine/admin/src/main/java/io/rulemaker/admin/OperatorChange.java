@@ -3,18 +3,17 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.admin.common.AdminException.Kind.OUTDATED;
 
-import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ChangeReverter;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,7 +23,7 @@ import java.util.Set;
  * @param after the version that it created
  * @param what the description of the change
  */
-public record OperatorChange(String before, String after, String what) {
+public record OperatorChange(String before, String after, String what, ChangePurpose purpose) {
   /** Finds the latest operator change. Fails if a gap in the member's history could hide it. */
   static OperatorChange last(LiveConnection connection) {
     CibVersion expected = CibVersion.of(connection.state().cib());
@@ -39,27 +38,26 @@ public record OperatorChange(String before, String after, String what) {
             expected.configuration());
       }
       if (change != null) {
-        return new OperatorChange(stored.version(), change.version(), change.what());
+        return new OperatorChange(
+            stored.version(), change.version(), change.what(), change.purpose());
       }
+      // The steps of a restart cancel each other out, but a stop without a start is still in
+      // effect.
       boolean skipped =
-          Caller.isAutomatic(stored.origin()) || isPartOfFinishedRestart(stored.what(), restarted);
+          switch (stored.purpose().kind()) {
+            case EDIT, UNDO -> false;
+            case AUTOMATIC -> true;
+            case RESTART_STOP -> restarted.remove(stored.purpose().subject());
+            case RESTART_START -> {
+              restarted.add(stored.purpose().subject());
+              yield true;
+            }
+          };
       change = skipped ? null : stored;
       expected = new CibVersion(expected.adminEpoch(), expected.epoch() - 1, 0);
     }
     throw NOT_FOUND.exception(
         "This member has no earlier configuration version that an operator has changed.");
-  }
-
-  /**
-   * Pairs the steps of restarts, newest first. A stop without a start is still in effect.
-   *
-   * @param restarted the subjects of the later starts that are not paired yet; updated in place
-   */
-  private static boolean isPartOfFinishedRestart(String what, Set<String> restarted) {
-    Optional<String> started = RestartStep.START.subjectOf(what);
-    started.ifPresent(restarted::add);
-    return started.isPresent()
-        || RestartStep.STOP.subjectOf(what).map(restarted::remove).orElse(false);
   }
 
   /** Returns the configuration of a CIB without this change, but with all later changes. */

@@ -4,6 +4,8 @@ import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_START;
+import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_STOP;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
@@ -136,7 +138,7 @@ public final class ResourceChanges {
               before.entrySet().removeAll(targetRoles(edit).entrySet());
               replaced.clear();
               replaced.putAll(before);
-              return RestartStep.STOP.describe(owner.get());
+              return context.restartStep(RESTART_STOP, owner.get());
             });
       } finally {
         // Restore the target roles even after a timeout, or the resource would stay stopped.
@@ -146,7 +148,7 @@ public final class ResourceChanges {
                 for (Map.Entry<String, String> role : replaced.entrySet()) {
                   edit.meta(role.getKey(), TARGET_ROLE, role.getValue());
                 }
-                return RestartStep.START.describe(owner.get());
+                return context.restartStep(RESTART_START, owner.get());
               });
         }
       }

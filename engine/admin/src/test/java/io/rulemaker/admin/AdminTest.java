@@ -180,7 +180,7 @@ class AdminTest {
         ValueSet.PARAMETERS.set("vip", Map.of("password", "s3cret")), ChangeOptions.DEFAULT);
     Command.ChangeConfiguration sent =
         (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
-    assertEquals("rulemaker on n1 by alice", sent.origin());
+    assertEquals("rulemaker on n1 by alice", sent.author());
     assertEquals("Updated the parameters of vip: password", sent.what());
   }
 

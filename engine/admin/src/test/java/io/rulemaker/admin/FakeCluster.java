@@ -3,6 +3,7 @@ package io.rulemaker.admin;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
@@ -29,6 +30,7 @@ import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -56,7 +58,7 @@ public final class FakeCluster implements LiveConnection {
 
   /** The configuration versions, newest first. */
   public final List<Reply.StoredVersion> past =
-      new ArrayList<>(List.of(version("made", "test", cib)));
+      new ArrayList<>(List.of(version("made", "test", ChangePurpose.EDIT, cib)));
 
   /** The active policies. */
   public List<PolicySource> policies = List.of();
@@ -297,27 +299,29 @@ public final class FakeCluster implements LiveConnection {
     cib.removeChildren(child -> child.is("configuration"));
     cib.insert(0, configuration);
     version.afterConfigurationChange(change.adminEpoch()).writeTo(cib);
-    past.add(0, version(change.what(), change.origin(), cib));
+    past.add(0, version(change.what(), change.author(), change.purpose(), cib));
     if (carriesOut) {
       execute();
     }
     return new Reply.Done("");
   }
 
-  private static Reply.StoredVersion version(String what, String origin, Element cib) {
+  private static Reply.StoredVersion version(
+      String what, String origin, ChangePurpose purpose, Element cib) {
     CibVersion version = CibVersion.of(cib);
     return new Reply.StoredVersion(
         version.adminEpoch() + "." + version.epoch(),
         "2026-11-21T12:00:00Z",
         origin,
         what,
+        purpose,
         ConfiguredPolicies.of(cib),
         cib.child("configuration").copy());
   }
 
   /** Simulates a node's power failure and the resulting actions. */
   public void losePower(String node) {
-    execute(request -> request.injections().nodesFailed().add(node));
+    execute(request -> request.injections().of(Injection.NODE_FAIL).add(node));
   }
 
   /**
@@ -332,11 +336,11 @@ public final class FakeCluster implements LiveConnection {
     }
     execute(
         request -> {
-          request.injections().nodesUp().addAll(nodes);
+          request.injections().of(Injection.NODE_UP).addAll(nodes);
           cib.walk(
               each -> {
                 if (each.is("rsc_ticket")) {
-                  request.injections().ticketsGranted().add(each.get("ticket"));
+                  request.injections().of(Injection.TICKET_GRANT).add(each.get("ticket"));
                 }
               });
         });

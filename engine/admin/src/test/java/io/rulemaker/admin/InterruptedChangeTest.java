@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibWriter;
@@ -30,7 +31,8 @@ class InterruptedChangeTest {
         BufferedReader errors = process.errorReader(UTF_8)) {
       assertEquals("stopped", output.readLine());
       process.toHandle().destroy();
-      assertEquals("Interrupted: finishing the operation before exiting.", errors.readLine());
+      assertEquals(
+          "listener: Interrupted: finishing the operation before exiting.", errors.readLine());
       process.getOutputStream().close();
 
       assertEquals("started", output.readLine());
@@ -48,7 +50,10 @@ class InterruptedChangeTest {
       Restarter restarter = new Restarter();
       restarter.cluster.carriesOut = true;
       new Admin(restarter, Caller.local())
-          .apply(ResourceChanges.restart("web", null), ChangeOptions.DEFAULT);
+          .apply(
+              ResourceChanges.restart("web", null),
+              ChangeOptions.DEFAULT,
+              ChangeListener.warnings(warning -> System.err.println("listener: " + warning)));
     }
 
     @Override

@@ -73,7 +73,8 @@ public sealed interface Command extends Message {
    *     version.
    * @param configuration the new {@code configuration} element
    * @param what a human-readable description, such as {@code resource web was moved to s2}
-   * @param origin the program and its user, such as {@code rulemaker resource move on s1 by root}
+   * @param origin the program, such as {@code rulemaker on s1}
+   * @param user the user of that program; null if unknown
    * @param undoAfterMs the time in ms after which the change is reverted unless {@link
    *     ConfirmChange} arrives first; 0 for a permanent change; {@link #REVERTS_UNCONFIRMED} to
    *     revert the unconfirmed change
@@ -89,6 +90,8 @@ public sealed interface Command extends Message {
       Element configuration,
       String what,
       String origin,
+      @Nullable String user,
+      ChangePurpose purpose,
       long undoAfterMs,
       @Nullable String written,
       boolean forced,
@@ -107,6 +110,8 @@ public sealed interface Command extends Message {
       }
       what = what == null ? "the configuration was changed" : line(what, "what");
       origin = origin == null ? "unknown" : line(origin, "origin");
+      user = user == null ? null : line(user, "user");
+      purpose = purpose == null ? ChangePurpose.EDIT : purpose;
       if (undoAfterMs != REVERTS_UNCONFIRMED) {
         Require.nonNegative(undoAfterMs, "undoAfterMs");
       }
@@ -115,7 +120,7 @@ public sealed interface Command extends Message {
     /** Creates a permanent change. */
     public ChangeConfiguration(
         @Nullable String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, 0, null, false, 0);
+      this(expected, configuration, what, origin, null, ChangePurpose.EDIT, 0, null, false, 0);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
@@ -124,31 +129,64 @@ public sealed interface Command extends Message {
       String expected = CibVersion.of(cib).configuration();
       String written = cib.get(CibVersion.WRITTEN);
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, false, 0);
+          expected,
+          configuration,
+          what,
+          origin,
+          null,
+          ChangePurpose.EDIT,
+          undoAfterMs,
+          written,
+          false,
+          0);
     }
 
-    public ChangeConfiguration withForced(boolean value) {
+    public ChangeConfiguration withOverrides(boolean force, long minAdminEpoch) {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, value, adminEpoch);
+          expected,
+          configuration,
+          what,
+          origin,
+          user,
+          purpose,
+          undoAfterMs,
+          written,
+          force,
+          minAdminEpoch);
     }
 
-    public ChangeConfiguration withAdminEpoch(long value) {
-      return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, forced, value);
+    public ChangeConfiguration by(@Nullable String who, ChangePurpose why) {
+      return from(origin, who, why);
     }
 
-    /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
+    /** Returns the program and its user, as the history shows them. */
+    public String author() {
+      return user == null ? origin : origin + " by " + user;
+    }
+
+    /** Returns a copy whose author is the authenticated user, such as {@code ann over https}. */
     public ChangeConfiguration withOriginUser(String who) {
-      if (origin.endsWith(" by " + who)) {
-        return this;
-      }
-      String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
-      String named = who + " (" + claimed + ")";
-      return new ChangeConfiguration(
-          expected, configuration, what, named, undoAfterMs, written, forced, adminEpoch);
+      ChangePurpose why =
+          purpose.kind() == ChangePurpose.Kind.AUTOMATIC ? ChangePurpose.EDIT : purpose;
+      String claimed = author().substring(0, Math.min(author().length(), MAX_ORIGIN_LENGTH));
+      return who.equals(user) ? by(who, why) : from(who + " (" + claimed + ")", null, why);
     }
 
-    private static String line(String text, String field) {
+    private ChangeConfiguration from(String client, @Nullable String who, ChangePurpose why) {
+      return new ChangeConfiguration(
+          expected,
+          configuration,
+          what,
+          client,
+          who,
+          why,
+          undoAfterMs,
+          written,
+          forced,
+          adminEpoch);
+    }
+
+    static String line(String text, String field) {
       return Require.textOrNull(text, field).replaceAll("\\p{Cntrl}", " ");
     }
   }

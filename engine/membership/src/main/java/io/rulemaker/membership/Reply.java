@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Recording;
@@ -8,6 +9,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -301,11 +303,25 @@ public sealed interface Reply extends Message {
       @Nullable String written,
       String origin,
       String what,
+      ChangePurpose purpose,
       List<PolicySource> policies,
       @Nullable Element configuration) {
     public StoredVersion {
       Require.present(version, "version");
+      Require.present(purpose, "purpose");
       policies = Require.copyOrEmpty(policies, "policies");
+    }
+
+    /** Describes the version of a stored CIB. */
+    public static StoredVersion of(Element cib, @Nullable Element configuration) {
+      return new StoredVersion(
+          CibVersion.of(cib).configuration(),
+          cib.get(CibVersion.WRITTEN),
+          cib.get("update-client", "unknown"),
+          cib.get("update-reason", "unknown"),
+          ChangePurpose.of(cib),
+          ConfiguredPolicies.of(cib),
+          configuration);
     }
   }
 

@@ -63,7 +63,7 @@ class AccessTest {
             .replace("$0", "<nvpair id=\"o1\"")
             .replace("<operations>", PARAMETERS)
             .replace("</configuration>", lists + "</configuration>");
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c");
     cluster.startAll();
     cluster.settle();
     return cluster;
@@ -226,7 +226,7 @@ class AccessTest {
     ScriptedCluster.Machine leader = cluster.machine("a");
     Command raise =
         new Command.ChangeConfiguration(null, configuration(cluster).copy(), "raise", "reader")
-            .withAdminEpoch(9);
+            .withOverrides(false, 9);
     long request = leader.ask(by("reader", raise));
     cluster.until(() -> leader.reply(request) != null);
     assertTrue(((Reply.Refused) leader.reply(request)).text().contains("raise admin_epoch"));

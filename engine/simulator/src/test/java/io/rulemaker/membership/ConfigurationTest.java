@@ -111,7 +111,7 @@ class ConfigurationTest {
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trialCommand =
         new Command.ChangeConfiguration(
-            before, changed, "a trial", "the test", 600, null, false, 0);
+            before, changed, "a trial", "the test", null, ChangePurpose.EDIT, 600, null, false, 0);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
     assertInstanceOf(
         Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");
@@ -146,8 +146,7 @@ class ConfigurationTest {
 
   @Test
   void adoptsNewestCibFromAnyMemberAtStartup() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("epoch", "9");
     newer
         .child("configuration")
@@ -167,7 +166,7 @@ class ConfigurationTest {
     ScriptedCluster.Machine asked = cluster.machine("b");
     MemberDocument before = asked.disk();
     long request =
-        asked.ask(((Command.ChangeConfiguration) change(asked, null, "t")).withAdminEpoch(7));
+        asked.ask(((Command.ChangeConfiguration) change(asked, null, "t")).withOverrides(false, 7));
     cluster.until(() -> asked.reply(request) != null);
     cluster.settle();
 
@@ -181,8 +180,7 @@ class ConfigurationTest {
 
   @Test
   void adoptsNewerCibFromMemberThatJoinsLater() {
-    ScriptedCluster cluster =
-        new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("admin_epoch", "1");
     newer
         .child("configuration")

@@ -62,7 +62,7 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
   private void assertRejected(Element cib) {
     Command change =
         new Command.ChangeConfiguration(null, cib.child("configuration"), "t", "test")
-            .withForced(true);
+            .withOverrides(true, 0);
     String reason =
         assertInstanceOf(Reply.Refused.class, cluster.machine("b").answer(change)).text();
     assertTrue(reason.contains("rulemaker resource release db c --force"), reason);

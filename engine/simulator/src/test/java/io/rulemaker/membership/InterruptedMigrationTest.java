@@ -264,7 +264,8 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     start(migratableOn("a") + NO_PROBES);
     cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
     configure(migratableOn("c") + NO_PROBES);
-    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(changeTo("").withForced(true)));
+    assertInstanceOf(
+        Reply.Done.class, cluster.machine("b").answer(changeTo("").withOverrides(true, 0)));
     cluster.machine("a").powerOff();
     cluster.run(60_000);
     assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());

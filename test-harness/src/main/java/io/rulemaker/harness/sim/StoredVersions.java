@@ -42,13 +42,8 @@ final class StoredVersions implements Watcher {
             .filter(cib -> version == null || version.equals(version(cib)))
             .map(
                 cib ->
-                    new Reply.StoredVersion(
-                        version(cib),
-                        cib.get(CibVersion.WRITTEN),
-                        cib.get("update-client", "unknown"),
-                        cib.get("update-reason", "unknown"),
-                        List.of(),
-                        version == null ? null : cib.child("configuration").copy()))
+                    Reply.StoredVersion.of(
+                        cib, version == null ? null : cib.child("configuration").copy()))
             .toList());
   }
 

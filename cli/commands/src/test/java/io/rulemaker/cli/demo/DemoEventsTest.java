@@ -45,7 +45,7 @@ class DemoEventsTest {
   }
 
   private static TimelineEvent event(long atMs, Code code, String text) {
-    return new TimelineEvent(atMs, Kind.NEWS, code, "", text, List.of(), List.of());
+    return new TimelineEvent(atMs, Kind.NEWS, code, "", text, List.of(), List.of(), null);
   }
 
   private List<String> next(long nowMs, TimelineEvent... events) {

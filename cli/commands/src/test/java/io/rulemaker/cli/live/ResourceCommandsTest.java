@@ -75,7 +75,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
                     + " score=\"INFINITY\"/>"));
     Command.ChangeConfiguration change = onlyCommand(Command.ChangeConfiguration.class);
     assertEquals("0.5", change.expected());
-    assertTrue(change.origin().startsWith("rulemaker on n1 by "), change.origin());
+    assertTrue(change.author().startsWith("rulemaker on n1 by "), change.author());
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.io.IOException;
@@ -29,25 +30,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies that {@code configure undo} reverts the operator's change and nothing else. */
 class UndoTest extends LiveConnectionTest {
 
-  private void changeAs(String origin, String statements) throws EditException {
+  private void changeAs(ChangePurpose purpose, String statements) throws EditException {
     Element configuration = Cibs.configuration(cluster.cib);
     new CrmshLoader(configuration, true).load(statements);
-    cluster.ask(new Command.ChangeConfiguration(null, configuration, "follow-up", origin));
+    cluster.ask(
+        new Command.ChangeConfiguration(null, configuration, "follow-up", "test")
+            .by(null, purpose));
   }
 
   @Test
   void historyNamesInitialConfiguration() {
-    cluster.past.add(new Reply.StoredVersion("0.0", null, "unknown", "unknown", List.of(), null));
+    cluster.past.add(
+        new Reply.StoredVersion(
+            "0.0", null, "unknown", "unknown", ChangePurpose.EDIT, List.of(), null));
 
     assertTrue(ok("configure", "history").endsWith("0.0  initial configuration of this member\n"));
   }
 
   @Test
   void revertsOperatorChangeButKeepsLaterAutomaticChanges() throws EditException {
-    changeAs("test", "property stonith-watchdog-timeout=10s have-watchdog=true");
+    changeAs(ChangePurpose.EDIT, "property stonith-watchdog-timeout=10s have-watchdog=true");
     ok("property", "unset", "stonith-watchdog-timeout");
-    changeAs("rulemaker", "property have-watchdog=false");
-    changeAs("rulemaker", "node 4: n4");
+    changeAs(ChangePurpose.AUTOMATIC, "property have-watchdog=false");
+    changeAs(ChangePurpose.AUTOMATIC, "node 4: n4");
 
     assertTrue(ok("configure", "diff").matches("(?s).*\n-[^\n]*watchdog-timeout.*"), output);
     assertTrue(ok("configure", "undo").contains("version 0.7"), output);
@@ -89,7 +94,8 @@ class UndoTest extends LiveConnectionTest {
     Reply.StoredVersion stop = cluster.past.get(1);
     cluster.ask(
         new Command.ChangeConfiguration(
-            null, stop.configuration().copy(), stop.what(), stop.origin()));
+                null, stop.configuration().copy(), stop.what(), stop.origin())
+            .by(null, stop.purpose()));
     ok("resource", "restart", "st");
 
     ok("configure", "undo");
@@ -101,7 +107,7 @@ class UndoTest extends LiveConnectionTest {
   @Test
   void refusesUndoIfClusterChangedSameValueLater() throws EditException {
     ok("property", "set", "batch-limit=1");
-    changeAs("rulemaker", "property batch-limit=2");
+    changeAs(ChangePurpose.AUTOMATIC, "property batch-limit=2");
     String before = cluster.text();
     assertTrue(refused(ExitCodes.OUTDATED, "configure", "undo").contains("batch-limit"), errors);
     assertEquals(before, cluster.text());
@@ -109,7 +115,7 @@ class UndoTest extends LiveConnectionTest {
 
   @Test
   void refusesUndoIfNoOperatorHasMadeAChange() throws EditException {
-    changeAs("rulemaker", "node 4: n4");
+    changeAs(ChangePurpose.AUTOMATIC, "node 4: n4");
     refused(ExitCodes.NO_SUCH_THING, "configure", "undo");
     assertTrue(section("nodes").contains("n4"));
   }
@@ -136,10 +142,31 @@ class UndoTest extends LiveConnectionTest {
   @Test
   void restoringVersionKeepsAutomaticallyManagedNodesAndProperties() throws EditException {
     ok("resource", "stop", "db");
-    changeAs("rulemaker", "node 4: n4\nproperty have-watchdog=true");
+    changeAs(ChangePurpose.AUTOMATIC, "node 4: n4\nproperty have-watchdog=true");
     ok("configure", "undo", "0.5");
     assertFalse(section("resources").contains("Stopped"));
     assertTrue(section("nodes").contains("n4"));
     assertEquals("true", Cibs.properties(cluster.cib).get("have-watchdog"));
+  }
+
+  @Test
+  void undoIgnoresTheWordingOfAChange() throws EditException {
+    Element configuration = Cibs.configuration(cluster.cib);
+    new CrmshLoader(configuration, true).load("property batch-limit=1");
+    String what = "Requested start of web (part of a restart)";
+    cluster.ask(new Command.ChangeConfiguration(null, configuration, what, "rulemaker"));
+
+    ok("configure", "undo");
+
+    assertFalse(Cibs.properties(cluster.cib).containsKey("batch-limit"));
+  }
+
+  @Test
+  void descriptionDoesNotGrowWithEachUndo() {
+    ok("property", "set", "batch-limit=1");
+    ok("configure", "undo");
+    ok("configure", "undo");
+
+    assertEquals("Reverted version 0.7 (Reverted version 0.6)", cluster.past.get(0).what());
   }
 }

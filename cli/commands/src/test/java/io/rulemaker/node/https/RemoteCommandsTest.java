@@ -34,7 +34,7 @@ class RemoteCommandsTest extends HttpsTest {
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "node", "standby", "n2"), errors);
     Command.ChangeConfiguration change =
         (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
-    assertTrue(change.origin().startsWith("alice over https ("), change.origin());
+    assertTrue(change.author().startsWith("alice over https ("), change.author());
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "status"), errors);
     assertTrue(output.contains("Node n2: standby"), output);
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "explain", "--live", "db"), errors);

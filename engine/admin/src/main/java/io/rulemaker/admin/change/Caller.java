@@ -3,7 +3,6 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.membership.leader.replication.Housekeeping;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -12,10 +11,12 @@ import java.util.function.Function;
  * connection, enforces access control lists.
  *
  * @param name the name that is recorded as the author of changes
+ * @param agent whether the caller is a resource agent, whose changes an undo keeps
  */
-public record Caller(String name, Role role) {
-
-  private static final String AGENT = "the agent of ";
+public record Caller(String name, Role role, boolean agent) {
+  public Caller(String name, Role role) {
+    this(name, role, false);
+  }
 
   /** What a caller may do. */
   public enum Role {
@@ -40,13 +41,8 @@ public record Caller(String name, Role role) {
     return environment
         .apply("OCF_RESOURCE_INSTANCE")
         .or(() -> environment.apply("DRBD_RESOURCE"))
-        .map(resource -> new Caller(AGENT + resource, role))
+        .map(resource -> new Caller("the agent of " + resource, role, true))
         .orElse(this);
-  }
-
-  /** Returns whether the recorded author of a change is an agent or the cluster itself. */
-  public static boolean isAutomatic(String origin) {
-    return origin.matches(Housekeeping.ORIGIN + "( on \\S+( by " + AGENT + "\\S+)?)?");
   }
 
   /** Throws {@link AdminException} unless the caller is an operator. */

@@ -18,7 +18,7 @@ public interface Change {
   /** Returns a change that is {@link Uninterruptible} while it runs. */
   static Change uninterruptible(Change steps) {
     return context -> {
-      try (Uninterruptible ignored = new Uninterruptible()) {
+      try (Uninterruptible ignored = new Uninterruptible(context.listener.warnings())) {
         steps.run(context);
       }
     };

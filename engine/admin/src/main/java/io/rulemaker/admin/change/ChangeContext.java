@@ -13,6 +13,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyFailure;
@@ -43,7 +44,7 @@ public final class ChangeContext {
   private final Caller caller;
   private final Analyzer analyzer;
   private final ChangeOptions options;
-  private final ChangeListener listener;
+  final ChangeListener listener;
   private final List<String> messages = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean changed;
@@ -54,6 +55,7 @@ public final class ChangeContext {
   /** The {@code admin_epoch} that the current edit has requested; null if none. */
   private Long requestedAdminEpoch;
 
+  private ChangePurpose purpose = ChangePurpose.EDIT;
   private ChangeResult.Undo undo;
 
   private ChangeContext(
@@ -190,12 +192,14 @@ public final class ChangeContext {
       } else if (validation == Validation.STEP) {
         new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
       }
-      String origin = "rulemaker on " + state.node() + " by " + caller.name();
+      String origin = "rulemaker on " + state.node();
       Command command =
           Command.ChangeConfiguration.of(
                   state.cib(), edit.result(), description, origin, options.undoAfterMs())
-              .withForced(options.force() || validation != Validation.FULL)
-              .withAdminEpoch(requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
+              .by(caller.name(), caller.agent() ? ChangePurpose.AUTOMATIC : purpose)
+              .withOverrides(
+                  options.force() || validation != Validation.FULL,
+                  requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
       Reply reply = connection.ask(command);
       if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
         continue;
@@ -239,6 +243,18 @@ public final class ChangeContext {
    */
   public void requestNewVersion(long adminEpoch) {
     requestedAdminEpoch = adminEpoch;
+  }
+
+  /** Sets the purpose of the following edits. */
+  public void purpose(ChangePurpose.Kind kind, String subject) {
+    purpose = new ChangePurpose(kind, subject);
+  }
+
+  /** Marks the current edit as the stop or the start of a restart, and returns its description. */
+  public String restartStep(ChangePurpose.Kind step, String subject) {
+    purpose(step, subject);
+    String action = step == ChangePurpose.Kind.RESTART_STOP ? "stop" : "start";
+    return "Requested %s of %s (part of a restart)".formatted(action, subject);
   }
 
   /** Makes a dry run also report the effect on fault tolerance, which is slow to compute. */

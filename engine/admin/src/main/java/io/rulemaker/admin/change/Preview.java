@@ -109,7 +109,7 @@ final class Preview implements LiveConnection {
     if (command instanceof Command.ChangeConfiguration change) {
       Element configuration = change.configuration().copy();
       ConfiguredPolicies.keep(state.cib().child("configuration"), configuration);
-      return new Event.ConfigurationChanged(configuration, change.what(), change.origin());
+      return new Event.ConfigurationChanged(configuration, change.what(), change.author());
     } else if (command instanceof Command.SubmitEvent submitted) {
       return submitted.event();
     } else if (command instanceof Command.Dampen dampen) {

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.change;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Delays the exit of this process, such as after Ctrl-C, until it is closed. It protects an
@@ -8,16 +9,20 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Uninterruptible implements AutoCloseable {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private final Thread hook = new Thread(this::delayExit, "finish-operation");
+  private final Thread hook;
 
   /** Begins the protection; throws {@link IllegalStateException} if the process is exiting. */
-  public Uninterruptible() {
+  public Uninterruptible(Consumer<String> warnings) {
+    hook = new Thread(() -> delayExit(warnings), "finish-operation");
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  private void delayExit() {
-    System.err.println("Interrupted: finishing the operation before exiting.");
-    closed.join();
+  private void delayExit(Consumer<String> warnings) {
+    try {
+      warnings.accept("Interrupted: finishing the operation before exiting.");
+    } finally {
+      closed.join();
+    }
   }
 
   @Override

@@ -320,7 +320,8 @@ public final class Explainer {
     if (change instanceof Reason.Colocated c && c.before() != c.after()) {
       String text = c.fromDependent() ? describeDependent(c) : "colocation with " + c.other();
       List<String> cited = c.by().rules().stream().map(Derivation::toString).toList();
-      return new Contribution(c.score(), false, ScoreSources.name(c.by()), text, cited);
+      String source = ScoreSources.name(c.by());
+      return new Contribution(c.score(), false, source, text, cited, rules.isRule(source));
     }
     return null;
   }
@@ -333,16 +334,15 @@ public final class Explainer {
       rules.equivalents(resource, node, source).stream()
           .skip(1)
           .forEach(other -> facts.add(rules.name(other) + " draws the same conclusion"));
-      return new Contribution(score, set, rules.name(source), rules.meaning(source), facts);
+      return new Contribution(
+          score, set, rules.name(source), rules.meaning(source), facts, rules.isRule(source));
     }
-    return rules.isConstraint(source)
-        ? new Contribution(
-            score,
-            set,
-            source,
-            "location constraint",
-            new LocationRuleExplainer(cluster, resource, node).decidingConditions(source))
-        : new Contribution(score, set, rule.file(), rule.rule(), rule.facts());
+    if (rules.isConstraint(source)) {
+      List<String> conditions =
+          new LocationRuleExplainer(cluster, resource, node).decidingConditions(source);
+      return new Contribution(score, set, source, "location constraint", conditions, false);
+    }
+    return new Contribution(score, set, rule.file(), rule.rule(), rule.facts(), false);
   }
 
   /** Describes the score that a dependent passed on, which is no preference if it has an offset. */

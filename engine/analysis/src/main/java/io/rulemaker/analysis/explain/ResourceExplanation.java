@@ -54,7 +54,8 @@ public record ResourceExplanation(
    * @param text a short description; for a rule, its name
    * @param facts the facts that the rule matched or, for a location constraint, the conditions that
    *     matched; for a colocation, the rules that decided how it applies
+   * @param customRule whether the source is a rule of a custom policy
    */
   public record Contribution(
-      int score, boolean set, String source, String text, List<String> facts) {}
+      int score, boolean set, String source, String text, List<String> facts, boolean customRule) {}
 }

@@ -333,9 +333,13 @@ public final class TimelineBuilder {
     services.operation(request, seen, beganMs, endedMs);
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
-      String text = describeFailure(request, failure);
+      String text =
+          request.resource() + ": " + request.task() + " on " + request.node() + " " + failure;
       extendTo(atMs);
-      events.add(new TimelineEvent(atMs, Kind.FAILURE, service, text, lastLines(result.output())));
+      Timeline.Operation op = new Timeline.Operation(request.task(), request.node());
+      List<String> output = lastLines(result.output());
+      events.add(
+          new TimelineEvent(atMs, Kind.FAILURE, Code.OTHER, service, text, output, List.of(), op));
     }
   }
 
@@ -347,10 +351,6 @@ public final class TimelineBuilder {
         .skip(Math.max(0, lines.size() - OUTPUT_LINES))
         .map(line -> line.substring(0, Math.min(line.length(), OUTPUT_LINE_LENGTH)))
         .toList();
-  }
-
-  private static String describeFailure(OperationRequest request, String failure) {
-    return request.resource() + ": " + request.task() + " on " + request.node() + " " + failure;
   }
 
   private static String failure(OperationRequest request, OperationResult result) {
@@ -400,7 +400,7 @@ public final class TimelineBuilder {
 
   private void addEvent(long atMs, Kind kind, Code code, String subject, String text) {
     extendTo(atMs);
-    events.add(new TimelineEvent(atMs, kind, code, subject, text, List.of(), List.of()));
+    events.add(new TimelineEvent(atMs, kind, code, subject, text, List.of(), List.of(), null));
   }
 
   private void extendTo(long atMs) {

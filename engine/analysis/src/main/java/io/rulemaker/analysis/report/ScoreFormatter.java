@@ -39,9 +39,8 @@ public record ScoreFormatter(boolean scores, boolean utilization, Consumer<Strin
   }
 
   @Override
-  public void capacity(String when, Node node) {
+  public void capacity(String when, Node node, Map<String, Integer> values) {
     if (utilization) {
-      Map<String, Integer> values = when.equals("Original") ? node.utilization : node.remaining;
       lines.accept(when + ": " + node.name + " capacity:" + pairs(values));
     }
   }

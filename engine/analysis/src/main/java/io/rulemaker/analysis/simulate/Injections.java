@@ -11,57 +11,29 @@ import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * What-if changes that a user requests before scheduling, such as a node failure or a revoked
  * ticket (SO-35 to SO-37). They are applied in a fixed order, not in the order requested. Callers
  * request a change by adding to the corresponding list.
- *
- * @param quorum the value for {@code have-quorum}; null to leave it unchanged. The value is applied
- *     only if another change is also requested (SO-37).
- * @param watchdog the value for {@code have-watchdog}; null to leave it unchanged
- * @param operations operation results in the form {@code RSC_TASK_INTERVALMS@NODE=RC}
  */
-public record Injections(
-    String quorum,
-    String watchdog,
-    List<String> nodesUp,
-    List<String> nodesDown,
-    List<String> nodesFailed,
-    List<String> ticketsGranted,
-    List<String> ticketsRevoked,
-    List<String> ticketsStandby,
-    List<String> ticketsActivated,
-    List<String> operations) {
+public final class Injections {
+  private final Map<Injection, List<String>> requested = new EnumMap<>(Injection.class);
 
-  /** Creates an empty set of changes. */
-  Injections() {
-    this(
-        null,
-        null,
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>());
+  /** Returns the modifiable list of the nodes, tickets or values of one kind of change. */
+  public List<String> of(Injection kind) {
+    return requested.computeIfAbsent(kind, unused -> new ArrayList<>());
   }
 
-  /** Returns whether any change other than {@code quorum} is requested. */
+  /** Returns whether any change other than the quorum is requested. */
   public boolean any() {
-    return watchdog != null
-        || !nodesUp.isEmpty()
-        || !nodesDown.isEmpty()
-        || !nodesFailed.isEmpty()
-        || !ticketsGranted.isEmpty()
-        || !ticketsRevoked.isEmpty()
-        || !ticketsStandby.isEmpty()
-        || !ticketsActivated.isEmpty()
-        || !operations.isEmpty();
+    return requested.keySet().stream()
+        .anyMatch(kind -> kind != Injection.QUORUM && !of(kind).isEmpty());
   }
 
   /**
@@ -71,7 +43,7 @@ public record Injections(
    * @param cluster the cluster as observed from that CIB
    * @param failCounts counts the injected failures
    * @param clockSeconds the wall clock time in epoch seconds
-   * @param items receives a line for each change
+   * @param items receives each change before it is applied
    * @param errors receives a line for each change that cannot be applied; the others are still
    *     applied
    */
@@ -80,48 +52,25 @@ public record Injections(
       Cluster cluster,
       FailCountWriter failCounts,
       long clockSeconds,
-      Consumer<String> items,
+      BiConsumer<Injection, String> items,
       Consumer<String> errors) {
-    if (quorum != null) {
-      items.accept("Setting quorum: " + quorum);
-      cib.set("have-quorum", quorum);
-    }
-    if (watchdog != null) {
-      items.accept("Setting watchdog: " + watchdog);
-      setProperty(cib, "have-watchdog", watchdog);
-    }
     StatusDocument document = new StatusDocument(cib);
-    for (String node : nodesUp) {
-      items.accept("Bringing node " + node + " online");
-      bringUp(document.resolveNodeState(node)).set("in_ccm", "true");
-    }
-    for (String node : nodesDown) {
-      items.accept("Taking node " + node + " offline");
-      HistoryEffects.markNodeDown(document, document.resolveNodeState(node));
-    }
-    for (String node : nodesFailed) {
-      items.accept("Failing node " + node);
-      bringUp(document.resolveNodeState(node)).set("in_ccm", "false");
-    }
-    for (String ticket : ticketsGranted) {
-      items.accept("Granting ticket " + ticket);
-      document.ticketState(ticket).set("granted", "true");
-    }
-    for (String ticket : ticketsRevoked) {
-      items.accept("Revoking ticket " + ticket);
-      document.ticketState(ticket).set("granted", "false");
-    }
-    for (String ticket : ticketsStandby) {
-      items.accept("Making ticket " + ticket + " standby");
-      document.ticketState(ticket).set("standby", "true");
-    }
-    for (String ticket : ticketsActivated) {
-      items.accept("Activating ticket " + ticket);
-      document.ticketState(ticket).set("standby", "false");
-    }
-    for (String operation : operations) {
-      items.accept("Injecting " + operation + " into the configuration");
-      inject(operation, document, cluster, failCounts, clockSeconds, errors);
+    for (Injection kind : Injection.values()) {
+      for (String value : of(kind)) {
+        items.accept(kind, value);
+        switch (kind) {
+          case QUORUM -> cib.set("have-quorum", value);
+          case WATCHDOG -> setProperty(cib, "have-watchdog", value);
+          case NODE_UP -> bringUp(document.resolveNodeState(value)).set("in_ccm", "true");
+          case NODE_DOWN -> HistoryEffects.markNodeDown(document, document.resolveNodeState(value));
+          case NODE_FAIL -> bringUp(document.resolveNodeState(value)).set("in_ccm", "false");
+          case TICKET_GRANT -> document.ticketState(value).set("granted", "true");
+          case TICKET_REVOKE -> document.ticketState(value).set("granted", "false");
+          case TICKET_STANDBY -> document.ticketState(value).set("standby", "true");
+          case TICKET_ACTIVATE -> document.ticketState(value).set("standby", "false");
+          case OPERATION -> inject(value, document, cluster, failCounts, clockSeconds, errors);
+        }
+      }
     }
   }
 

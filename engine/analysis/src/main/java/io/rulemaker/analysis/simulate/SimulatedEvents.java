@@ -31,10 +31,10 @@ final class SimulatedEvents {
 
   /** Records requested changes before they are applied. */
   void inject(Injections changes) {
-    changes.nodesUp().forEach(recorder::nodeJoined);
-    changes.nodesDown().forEach(recorder::nodeLeft);
-    changes.nodesFailed().forEach(recorder::nodeLost);
-    changes.operations().forEach(this::inject);
+    changes.of(Injection.NODE_UP).forEach(recorder::nodeJoined);
+    changes.of(Injection.NODE_DOWN).forEach(recorder::nodeLeft);
+    changes.of(Injection.NODE_FAIL).forEach(recorder::nodeLost);
+    changes.of(Injection.OPERATION).forEach(this::inject);
   }
 
   private void inject(String operation) {

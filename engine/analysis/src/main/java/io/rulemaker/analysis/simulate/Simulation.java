@@ -153,7 +153,7 @@ public final class Simulation {
     SimulatedEvents.of(cib, cluster).ifPresent(events -> events.inject(request.injections()));
     request
         .injections()
-        .apply(cib, cluster, failCounts(cluster), clockSeconds, this::modified, this::error);
+        .apply(cib, cluster, failCounts(cluster), clockSeconds, this::injecting, this::error);
     EffectiveTime time = effectiveTime();
     Cluster modified = observe(time);
     listeners.forEach(listener -> listener.modificationsDone(modified, time));
@@ -212,8 +212,7 @@ public final class Simulation {
         TransitionRun.walk(
             graph,
             action -> {
-              String line = names.line(action);
-              listeners.forEach(listener -> listener.executed(action, line));
+              listeners.forEach(listener -> listener.executed(action, names));
               Integer exitCode =
                   action.isResourceOperation()
                       ? injectedExitCode(action, names.resource(action))
@@ -250,13 +249,14 @@ public final class Simulation {
   }
 
   private FailCountWriter failCounts(Cluster cluster) {
-    return incrementsFailCounts
-        ? FailCountWriter.incrementing(this::modified)
-        : new FailCountWriter(cluster.options().startFailureIsFatal, this::modified);
+    return new FailCountWriter(
+        cluster.options().startFailureIsFatal,
+        incrementsFailCounts,
+        (id, name, value) -> listeners.forEach(each -> each.injectingAttribute(id, name, value)));
   }
 
-  private void modified(String line) {
-    listeners.forEach(listener -> listener.modified(line));
+  private void injecting(Injection kind, String value) {
+    listeners.forEach(listener -> listener.injecting(kind, value));
   }
 
   private void error(String line) {

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.simulate;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
@@ -16,7 +17,17 @@ public interface SimulationListener {
   /** Called before the requested changes are applied. */
   default void modifying() {}
 
-  /** Called for each injected change, including failures injected during the transition. */
+  /** Called before each requested change is applied. By default, describes it. */
+  default void injecting(Injection kind, String value) {
+    modified(kind.format.formatted(value));
+  }
+
+  /** Called for each node attribute that an injected failure sets. By default, describes it. */
+  default void injectingAttribute(String nodeId, String name, String value) {
+    modified("Injecting attribute %s=%s into /node_state '%s'".formatted(name, value, nodeId));
+  }
+
+  /** Called with the description of an injected change or attribute. */
   default void modified(String line) {}
 
   /** Called after all changes are applied and the cluster is observed again. */
@@ -34,7 +45,7 @@ public interface SimulationListener {
 
   default void executing() {}
 
-  default void executed(GraphAction action, String line) {}
+  default void executed(GraphAction action, ActionNames names) {}
 
   /** Called with a one-line notice during the transition. */
   default void executionNote(String line) {}

@@ -8,6 +8,7 @@ import io.rulemaker.analysis.report.Selection;
 import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.StatusSections;
 import io.rulemaker.analysis.report.View;
+import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
@@ -143,8 +144,8 @@ public class SimulationPrinter implements SimulationListener {
   }
 
   @Override
-  public void executed(GraphAction action, String line) {
-    out.item(line);
+  public void executed(GraphAction action, ActionNames names) {
+    out.item(names.line(action));
   }
 
   @Override

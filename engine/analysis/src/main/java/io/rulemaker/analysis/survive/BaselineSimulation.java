@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.simulate.ConnectivityAgent;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.value.InstanceIds;
@@ -82,9 +83,9 @@ record BaselineSimulation(
           }
           idle.nodes.stream()
               .filter(node -> down && !node.dependsOnConnection())
-              .forEach(node -> request.injections().nodesUp().add(node.name));
+              .forEach(node -> request.injections().of(Injection.NODE_UP).add(node.name));
           for (Element constraint : document.descendants("rsc_ticket")) {
-            request.injections().ticketsGranted().add(constraint.get("ticket", ""));
+            request.injections().of(Injection.TICKET_GRANT).add(constraint.get("ticket", ""));
           }
         });
   }

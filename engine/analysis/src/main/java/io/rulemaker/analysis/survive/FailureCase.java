@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
 import java.util.HashSet;
@@ -60,7 +61,8 @@ record FailureCase(
 
   /** Creates a power failure of the given nodes. */
   static FailureCase ofPowerFailure(String name, Set<String> nodes) {
-    return ofNodes(name, nodes, (cib, request) -> request.injections().nodesFailed().addAll(nodes));
+    return ofNodes(
+        name, nodes, (cib, request) -> request.injections().of(Injection.NODE_FAIL).addAll(nodes));
   }
 
   /** Creates a failure of the given services; see {@link #failed} and {@link #hanging}. */

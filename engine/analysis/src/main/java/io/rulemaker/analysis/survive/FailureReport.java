@@ -323,8 +323,8 @@ public final class FailureReport {
     }
     int outages = countOutages(forecasts);
     if (outages > 0) {
-      return SurvivalVerdict.no(
-          "%s of %s %ss cause an outage or split brain".formatted(outages, forecasts.size(), kind));
+      String reason = "%s of %s %ss cause an outage or split brain";
+      return new SurvivalVerdict("no", reason.formatted(outages, forecasts.size(), kind), outages);
     }
     return SurvivalVerdict.yes(
         forecasts.stream().allMatch(FailureForecast::survived)

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.simulate.ConnectivityAgent;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.verify.FenceRace;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
@@ -65,7 +66,8 @@ record FailureScenarios(
         failures.add(
             new FailureCase(
                 "ticket " + ticket.id() + " is revoked",
-                (cib, request) -> request.injections().ticketsRevoked().add(ticket.id())));
+                (cib, request) ->
+                    request.injections().of(Injection.TICKET_REVOKE).add(ticket.id())));
       }
     }
     return failures;

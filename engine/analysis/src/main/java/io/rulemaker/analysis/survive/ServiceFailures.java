@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.analysis.verify.RoleCheck;
 import io.rulemaker.cib.Element;
@@ -220,7 +221,7 @@ final class ServiceFailures {
       addRemoteNode(cib, node);
     }
     String monitor = primitive.historyId() + "_monitor_" + intervals.get(service);
-    request.injections().operations().add(monitor + "@" + node.name + "=7");
+    request.injections().of(Injection.OPERATION).add(monitor + "@" + node.name + "=7");
   }
 
   /**

@@ -7,8 +7,9 @@ import io.rulemaker.cib.value.Require;
  *
  * @param answer {@code yes}, {@code no} or {@code unknown}
  * @param reason the cause of the answer or, for {@code yes}, its condition; empty if there is none
+ * @param outages how many simulated failures are the cause of the answer; 0 for any other cause
  */
-public record SurvivalVerdict(String answer, String reason) {
+public record SurvivalVerdict(String answer, String reason, int outages) {
   public static final SurvivalVerdict NO_QUORUM = no("the cluster has no quorum");
 
   public SurvivalVerdict {
@@ -17,15 +18,15 @@ public record SurvivalVerdict(String answer, String reason) {
   }
 
   public static SurvivalVerdict yes(String condition) {
-    return new SurvivalVerdict("yes", condition);
+    return new SurvivalVerdict("yes", condition, 0);
   }
 
   public static SurvivalVerdict no(String reason) {
-    return new SurvivalVerdict("no", reason);
+    return new SurvivalVerdict("no", reason, 0);
   }
 
   public static SurvivalVerdict unknown(String reason) {
-    return new SurvivalVerdict("unknown", reason);
+    return new SurvivalVerdict("unknown", reason, 0);
   }
 
   /** Returns whether the answer is {@code no}. */

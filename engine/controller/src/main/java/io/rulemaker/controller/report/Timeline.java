@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of a cluster. All times are milliseconds since the Unix epoch.
@@ -75,6 +76,7 @@ public record Timeline(
    * @param text a one-line description
    * @param details for a decision, its effects as shown in the transition summary
    * @param causes the causes of a decision's actions, and of the outages that followed the event
+   * @param operation the operation that failed; null for any other event
    */
   public record TimelineEvent(
       long atMs,
@@ -83,9 +85,10 @@ public record Timeline(
       String subject,
       String text,
       List<String> details,
-      List<Cause> causes) {
+      List<Cause> causes,
+      @Nullable Operation operation) {
     public TimelineEvent(long atMs, Kind kind, String subject, String text, List<String> details) {
-      this(atMs, kind, Code.OTHER, subject, text, details, List.of());
+      this(atMs, kind, Code.OTHER, subject, text, details, List.of(), null);
     }
 
     public TimelineEvent {
@@ -98,9 +101,13 @@ public record Timeline(
       Map<String, Cause> all = new LinkedHashMap<>();
       Stream.concat(causes.stream(), more.stream())
           .forEach(each -> all.put(each.subject() + each.what(), each));
-      return new TimelineEvent(atMs, kind, code, subject, text, details, List.copyOf(all.values()));
+      return new TimelineEvent(
+          atMs, kind, code, subject, text, details, List.copyOf(all.values()), operation);
     }
   }
+
+  /** An operation on the subject of an event. */
+  public record Operation(String task, String node) {}
 
   /**
    * A completed resource operation or fencing.

@@ -4,31 +4,17 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes fail counts as transient attributes (SO-36). */
-public final class FailCountWriter {
-
-  private final boolean startFailureIsFatal;
-  private final boolean alwaysIncrements;
-  private final Consumer<String> log;
-
-  /** Creates a writer; {@code log} receives a line for each attribute that is written. */
-  public FailCountWriter(boolean startFailureIsFatal, Consumer<String> log) {
-    this(startFailureIsFatal, false, log);
-  }
-
-  private FailCountWriter(
-      boolean startFailureIsFatal, boolean alwaysIncrements, Consumer<String> log) {
-    this.startFailureIsFatal = startFailureIsFatal;
-    this.alwaysIncrements = alwaysIncrements;
-    this.log = log;
-  }
-
-  /** Creates a writer that counts a fatal failure like any other, as crm_simulate 2.1 does. */
-  public static FailCountWriter incrementing(Consumer<String> log) {
-    return new FailCountWriter(false, true, log);
+/**
+ * Writes fail counts as transient attributes (SO-36).
+ *
+ * @param alwaysIncrements whether a fatal failure counts like any other, as in crm_simulate 2.1
+ */
+public record FailCountWriter(boolean startFailureIsFatal, boolean alwaysIncrements, Log log) {
+  /** Receives each attribute that is written. */
+  public interface Log {
+    void accept(String nodeId, String name, String value);
   }
 
   /** Updates the fail count and last-failure time if the exit code indicates a failure. */
@@ -63,8 +49,7 @@ public final class FailCountWriter {
   }
 
   private void set(NodeState nodeState, String name, String value, String shown) {
-    log.accept(
-        "Injecting attribute " + name + "=" + shown + " into /node_state '" + nodeState.id() + "'");
+    log.accept(nodeState.id(), name, shown);
     nodeState.setAttribute(name, value);
   }
 }

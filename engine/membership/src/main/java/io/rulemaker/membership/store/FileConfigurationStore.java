@@ -6,7 +6,6 @@ import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.ConfigurationStore;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -175,13 +174,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         if (cib != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
               name,
-              new Reply.StoredVersion(
-                  name,
-                  cib.get(CibVersion.WRITTEN),
-                  cib.get("update-client", "unknown"),
-                  cib.get("update-reason", "unknown"),
-                  ConfiguredPolicies.of(cib),
-                  wanted == null ? null : cib.child("configuration")));
+              Reply.StoredVersion.of(cib, wanted == null ? null : cib.child("configuration")));
           if (wanted != null) {
             break;
           }

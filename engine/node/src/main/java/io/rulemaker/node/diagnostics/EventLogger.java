@@ -150,7 +150,7 @@ public final class EventLogger {
     if (command instanceof Command.OnBehalfOf delegated) {
       requested(user == null ? delegated.user() : user, delegated.command());
     } else if (command instanceof Command.ChangeConfiguration change) {
-      LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());
+      LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.author());
     } else if (!(command instanceof Command.Query
         || command instanceof Command.GetRecording
         || command instanceof Command.GetWatchdog

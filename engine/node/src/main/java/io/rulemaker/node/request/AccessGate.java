@@ -195,7 +195,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
 
   /** Removes the root attributes that describe hidden elements. ACLs cannot select attributes. */
   private static void removeHiddenFromRoot(Element part) {
-    part.set("update-reason", null);
+    part.set("update-reason", null).set("update-subject", null);
     List<Element> resources =
         part.child("configuration").child("resources").descendants("primitive");
     for (String attribute : List.of(Holder.REPORTED, Holder.COMMITTED)) {

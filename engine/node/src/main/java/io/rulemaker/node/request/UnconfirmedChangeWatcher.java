@@ -6,6 +6,7 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
@@ -110,11 +111,14 @@ public final class UnconfirmedChangeWatcher {
         configuration.contentEquals(cib.child("configuration"))
             ? new Command.ConfirmChange() // The change has already been reverted.
             : Command.ChangeConfiguration.of(
-                cib,
-                configuration,
-                "the change (version " + expired.after() + ") was reverted: not confirmed in time",
-                Housekeeping.ORIGIN + " on " + node,
-                Command.ChangeConfiguration.REVERTS_UNCONFIRMED);
+                    cib,
+                    configuration,
+                    "the change (version "
+                        + expired.after()
+                        + ") was reverted: not confirmed in time",
+                    Housekeeping.ORIGIN + " on " + node,
+                    Command.ChangeConfiguration.REVERTS_UNCONFIRMED)
+                .by(null, ChangePurpose.AUTOMATIC);
     member.ask(command, result -> onResult(expired, result));
   }
 

@@ -64,7 +64,7 @@ class ChangeRoutesTest extends HttpsTest {
     assertTrue(cluster.text().contains("cli-prefer-web"), cluster.text());
     Command.ChangeConfiguration change =
         (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
-    assertTrue(change.origin().contains("alice over https"), change.origin());
+    assertTrue(change.author().contains("alice over https"), change.author());
     call(200, "/configuration/undo", "{}");
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
   }

@@ -152,6 +152,22 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
+  void waitsForFirstFailureAnalysis() throws Exception {
+    open("vera", verasToken);
+    browser.value(
+        "window.rejected = 0; window.fetch = (real => async (...args) => {"
+            + " const response = await real(...args); rejected += response.status === 503;"
+            + " return response })(fetch)");
+    browser.click("header nav a", "Failures");
+    browser.await("rejected >= 2");
+    assertFalse(browser.value("document.body.innerText").asText().contains("still running"));
+
+    cluster.playLosses();
+    browser.await("document.querySelector('.map')");
+    browser.errors.removeIf(error -> error.contains("status of 503"));
+  }
+
+  @Test
   void logsInAndOut() throws Exception {
     browser.open("https://localhost:" + address().getPort() + "/", null);
     browser.logIn("vera", "wrong");

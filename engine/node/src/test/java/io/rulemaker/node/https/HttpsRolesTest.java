@@ -261,7 +261,7 @@ class HttpsRolesTest extends HttpsTest {
         cluster.cib,
         Holder.REPORTED,
         List.of(Holder.connected("n1", "payroll"), Holder.connected("n1", "db")));
-    cluster.cib.set("update-reason", "Stopped payroll");
+    cluster.cib.set("update-reason", "Stopped payroll").set("update-subject", "Stopped payroll");
 
     assertTrue(get("/metrics").body().contains("rulemaker_possible_holder{"));
     for (String body :

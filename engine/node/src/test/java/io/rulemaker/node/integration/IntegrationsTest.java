@@ -186,7 +186,8 @@ class IntegrationsTest {
             "",
             "n1 became the leader",
             List.of(),
-            List.of());
+            List.of(),
+            null);
     for (int step = 1; step <= 2; step++) {
       member.onStep(
           3,

@@ -10,6 +10,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.ArrayList;
@@ -104,14 +105,21 @@ class AccessGateTest {
   @Test
   void preventsSpoofingOriginOfConfigurationChange() throws Exception {
     Element configuration = cib.child("configuration").copy();
-    for (String claimed : List.of("crm by root", "crm by bob")) {
-      ask("bob", new Command.ChangeConfiguration(null, configuration, "x", claimed));
+    for (String claimed : List.of("root", "bob")) {
+      ask(
+          "bob",
+          new Command.ChangeConfiguration(null, configuration, "x", "crm")
+              .by(claimed, ChangePurpose.AUTOMATIC));
+    }
+    for (Command command : forwarded) {
+      Command change = ((Command.OnBehalfOf) command).command();
+      assertEquals(ChangePurpose.EDIT, ((Command.ChangeConfiguration) change).purpose());
     }
     assertEquals(
         List.of("bob (crm by root)", "crm by bob"),
         forwarded.stream()
             .map(command -> (Command.OnBehalfOf) command)
-            .map(delegated -> ((Command.ChangeConfiguration) delegated.command()).origin())
+            .map(delegated -> ((Command.ChangeConfiguration) delegated.command()).author())
             .toList());
   }
 

@@ -19,12 +19,12 @@ public final class Assignment {
     for (Node node : cluster.nodes) {
       node.remaining.clear();
       node.remaining.putAll(node.utilization);
-      scores.capacity("Original", node);
+      scores.capacity("Original", node, node.utilization);
     }
     try (AssignmentRun run = new AssignmentRun(cluster, scores)) {
       assignAll(run);
     }
-    cluster.nodes.forEach(node -> scores.capacity("Remaining", node));
+    cluster.nodes.forEach(node -> scores.capacity("Remaining", node, node.remaining));
   }
 
   private static void assignAll(AssignmentRun run) {

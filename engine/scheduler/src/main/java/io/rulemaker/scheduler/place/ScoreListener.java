@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.Map;
 
 /** Receives the scores computed during assignment. */
 public interface ScoreListener {
@@ -24,7 +25,7 @@ public interface ScoreListener {
    * Reports a node's capacity before or after assignment, printed as {@code Original|Remaining:
    * NODE capacity: …}.
    */
-  default void capacity(String when, Node node) {}
+  default void capacity(String when, Node node, Map<String, Integer> values) {}
 
   /**
    * Reports the capacity that a resource uses on its node, printed as {@code pcmk__assign_resource:

@@ -2,6 +2,7 @@ package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One call of {@code crm_resource}: its options, its output and the initial cluster state. */
@@ -178,31 +180,33 @@ final class Request {
   void edit(List<Consumer<Element>> steps) {
     edit(
         steps,
-        "crm_resource changed " + Objects.requireNonNullElse(options.resource, "constraints"));
+        context ->
+            "crm_resource changed " + Objects.requireNonNullElse(options.resource, "constraints"));
   }
 
   /** Applies an edit with the given description in the configuration history. */
-  void edit(String description, Consumer<Element> step) {
+  void edit(Function<ChangeContext, String> description, Consumer<Element> step) {
     edit(List.of(step), description);
   }
 
-  private void edit(List<Consumer<Element>> steps, String description) {
+  private void edit(List<Consumer<Element>> steps, Function<ChangeContext, String> description) {
     Optional<CibFile> file = call.file();
     if (file.isPresent()) {
       steps.forEach(step -> editFile(file.get(), step));
       return;
     }
-    Change.Edit change =
-        (edit, state) -> {
-          steps.forEach(step -> step.accept(edit.result()));
-          if (CibSchema.violation(Cibs.with(state.cib(), edit.result().copy())).isPresent()
-              && CibSchema.violation(state.cib()).isEmpty()) {
-            throw failure(ExitStatus.CONFIG);
-          }
-          return description;
-        };
-    call.admin()
-        .apply(context -> context.editAsStep(change), ChangeOptions.DEFAULT, call.warningPrinter());
+    Change change =
+        context ->
+            context.editAsStep(
+                (edit, state) -> {
+                  steps.forEach(step -> step.accept(edit.result()));
+                  if (CibSchema.violation(Cibs.with(state.cib(), edit.result().copy())).isPresent()
+                      && CibSchema.violation(state.cib()).isEmpty()) {
+                    throw failure(ExitStatus.CONFIG);
+                  }
+                  return description.apply(context);
+                });
+    call.admin().apply(change, ChangeOptions.DEFAULT, call.warningPrinter());
   }
 
   private static void editFile(CibFile file, Consumer<Element> step) {

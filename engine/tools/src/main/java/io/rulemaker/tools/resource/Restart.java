@@ -1,7 +1,9 @@
 package io.rulemaker.tools.resource;
 
+import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_START;
+import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_STOP;
+
 import io.rulemaker.admin.ResourceChanges;
-import io.rulemaker.admin.RestartStep;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.change.Uninterruptible;
@@ -75,7 +77,8 @@ record Restart(Request request) {
       throw ExitStatus.UNSAFE.exception("Unmanaged resources cannot be restarted.");
     }
     if (node != null && active.size() > 1) {
-      try (Uninterruptible ignored = new Uninterruptible()) {
+      try (Uninterruptible ignored =
+          new Uninterruptible(request.call.warningPrinter().warnings())) {
         restartOn(resource, node);
       }
     } else {
@@ -83,7 +86,10 @@ record Restart(Request request) {
       request
           .call
           .admin()
-          .apply(ResourceChanges.restart(Request.configuredId(named), null), options);
+          .apply(
+              ResourceChanges.restart(Request.configuredId(named), null),
+              options,
+              request.call.warningPrinter());
     }
     request.inform("Restarted %s", request.options.resource);
   }
@@ -97,14 +103,14 @@ record Restart(Request request) {
     }
     String subject = resource.id + " on " + node.name;
     request.edit(
-        RestartStep.STOP.describe(subject),
+        context -> context.restartStep(RESTART_STOP, subject),
         configuration ->
             new PlacementEdit(configuration).writeBan(resource.id, MoveTarget.on(node.name)));
     try {
       awaitActive(resource, node, false);
     } finally {
       request.edit(
-          RestartStep.START.describe(subject),
+          context -> context.restartStep(RESTART_START, subject),
           configuration ->
               new PlacementEdit(configuration).deleteWhere(each -> each.id().equals(id)));
     }

@@ -145,9 +145,7 @@ public final class CrmSimulate extends Tool {
     SavedCib saved = new SavedCib(cib, now);
     OutputFiles outputs = simulator().outputs((path, parts) -> write(path, parts, saved));
     SimulationListener report =
-        output.isXml()
-            ? new SimulationXml(output, shown, changes.injections())
-            : new SimulationText(output, shown);
+        output.isXml() ? new SimulationXml(output, shown) : new SimulationText(output, shown);
     Simulation simulation =
         simulator().simulation(EffectivePolicies.of(policies), now, saved, outputs, report);
     try {

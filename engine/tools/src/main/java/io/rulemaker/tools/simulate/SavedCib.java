@@ -3,10 +3,12 @@ package io.rulemaker.tools.simulate;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.analysis.report.MaskedProbes;
 import io.rulemaker.analysis.simulate.EffectiveTime;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.transition.GraphAction;
@@ -82,14 +84,12 @@ final class SavedCib implements SimulationListener {
   }
 
   @Override
-  public void modified(String line) {
-    if (!line.startsWith("Injecting attribute")) { // which is part of an injected operation
-      countRequestedChange();
-      before = cib.copy();
-    }
-    if (line.startsWith("Bringing node ")) { // which is recorded even if the node is online
+  public void injecting(Injection kind, String value) {
+    countRequestedChange();
+    before = cib.copy();
+    if (kind == Injection.NODE_UP) { // which is recorded even if the node is online
       cib.child("status").children("node_state").stream()
-          .filter(state -> line.contains(" node " + state.get("uname") + " "))
+          .filter(state -> value.equals(state.get("uname")))
           .forEach(state -> state.set(ORIGIN, TOOL));
     }
   }
@@ -125,7 +125,7 @@ final class SavedCib implements SimulationListener {
   }
 
   @Override
-  public void executed(GraphAction action, String line) {
+  public void executed(GraphAction action, ActionNames names) {
     if (action.isResourceOperation()) {
       count(1);
     } else if (action.isFencing() && !"on".equals(action.meta().get("stonith_action"))) {

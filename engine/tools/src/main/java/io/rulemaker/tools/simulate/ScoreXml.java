@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.ScoreListener;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Adds scores and utilization to an XML list. */
@@ -32,10 +33,10 @@ record ScoreXml(XmlNode list, boolean scores, boolean utilization) implements Sc
   }
 
   @Override
-  public void capacity(String when, Node node) {
+  public void capacity(String when, Node node, Map<String, Integer> values) {
     if (utilization) {
       XmlNode xml = list.add("capacity").set("node", node.name).set("comment", when);
-      new TreeMap<>(when.equals("Original") ? node.utilization : node.remaining).forEach(xml::set);
+      new TreeMap<>(values).forEach(xml::set);
     }
   }
 

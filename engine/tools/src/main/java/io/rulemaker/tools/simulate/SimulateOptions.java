@@ -1,12 +1,14 @@
 package io.rulemaker.tools.simulate;
 
 import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.Injections;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -173,17 +175,18 @@ public final class SimulateOptions {
     List<String> ticketsActivated = new ArrayList<>();
 
     Injections injections() {
-      return new Injections(
-          quorum,
-          watchdog,
-          nodesUp,
-          nodesDown,
-          nodesFailed,
-          ticketsGranted,
-          ticketsRevoked,
-          ticketsStandby,
-          ticketsActivated,
-          operations);
+      Injections all = new Injections();
+      Optional.ofNullable(quorum).ifPresent(all.of(Injection.QUORUM)::add);
+      Optional.ofNullable(watchdog).ifPresent(all.of(Injection.WATCHDOG)::add);
+      all.of(Injection.NODE_UP).addAll(nodesUp);
+      all.of(Injection.NODE_DOWN).addAll(nodesDown);
+      all.of(Injection.NODE_FAIL).addAll(nodesFailed);
+      all.of(Injection.TICKET_GRANT).addAll(ticketsGranted);
+      all.of(Injection.TICKET_REVOKE).addAll(ticketsRevoked);
+      all.of(Injection.TICKET_STANDBY).addAll(ticketsStandby);
+      all.of(Injection.TICKET_ACTIVATE).addAll(ticketsActivated);
+      all.of(Injection.OPERATION).addAll(operations);
+      return all;
     }
   }
 

@@ -5,8 +5,9 @@ import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.EffectiveTime;
-import io.rulemaker.analysis.simulate.Injections;
+import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Role;
@@ -14,27 +15,19 @@ import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.TransitionSummary;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.tools.common.ToolOutput;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Adds the results of each simulation stage to the XML output. */
 final class SimulationXml implements SimulationListener {
-  private static final Pattern ATTRIBUTE =
-      Pattern.compile("Injecting attribute ([^=]*)=(.*) into (\\S+) '(.*)'");
-  private static final Pattern OPERATION = Pattern.compile("Injecting (.*) into the configuration");
 
   private final ToolOutput output;
   private final SimulateOptions.DisplayOptions shown;
-  private final Injections injections;
   private XmlNode section;
 
-  SimulationXml(ToolOutput output, SimulateOptions.DisplayOptions shown, Injections injections) {
+  SimulationXml(ToolOutput output, SimulateOptions.DisplayOptions shown) {
     this.output = output;
     this.shown = shown;
-    this.injections = injections;
   }
 
   private XmlNode begin(String name) {
@@ -53,36 +46,33 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void modifying() {
-    begin("modifications")
-        .set("quorum", injections.quorum())
-        .set("watchdog", injections.watchdog());
-    addChanges("node", "Online", injections.nodesUp());
-    addChanges("node", "Offline", injections.nodesDown());
-    addChanges("node", "Failing", injections.nodesFailed());
-    addChanges("ticket", "Granting", injections.ticketsGranted());
-    addChanges("ticket", "Revoking", injections.ticketsRevoked());
-    addChanges("ticket", "Standby", injections.ticketsStandby());
-    addChanges("ticket", "Activating", injections.ticketsActivated());
-  }
-
-  private void addChanges(String kind, String action, List<String> names) {
-    names.forEach(name -> section.add("modify_" + kind).set("action", action).set(kind, name));
+    begin("modifications");
   }
 
   @Override
-  public void modified(String line) {
-    Matcher attribute = ATTRIBUTE.matcher(line);
-    Matcher operation = OPERATION.matcher(line);
-    if (attribute.matches()) {
-      section
-          .add("inject_attr")
-          .set("name", attribute.group(1))
-          .set("value", attribute.group(2))
-          .set("node_path", attribute.group(3))
-          .set("cib_node", attribute.group(4));
-    } else if (operation.matches()) {
-      section.add("inject_spec").set("spec", operation.group(1));
+  public void injecting(Injection kind, String value) {
+    switch (kind) {
+      case QUORUM -> section.set("quorum", value);
+      case WATCHDOG -> section.set("watchdog", value);
+      case NODE_UP -> addChange("node", "Online", value);
+      case NODE_DOWN -> addChange("node", "Offline", value);
+      case NODE_FAIL -> addChange("node", "Failing", value);
+      case TICKET_GRANT -> addChange("ticket", "Granting", value);
+      case TICKET_REVOKE -> addChange("ticket", "Revoking", value);
+      case TICKET_STANDBY -> addChange("ticket", "Standby", value);
+      case TICKET_ACTIVATE -> addChange("ticket", "Activating", value);
+      case OPERATION -> section.add("inject_spec").set("spec", value);
     }
+  }
+
+  private void addChange(String kind, String action, String name) {
+    section.add("modify_" + kind).set("action", action).set(kind, name);
+  }
+
+  @Override
+  public void injectingAttribute(String nodeId, String name, String value) {
+    XmlNode xml = section.add("inject_attr").set("name", name).set("value", value);
+    xml.set("node_path", "/node_state").set("cib_node", nodeId);
   }
 
   @Override
@@ -143,14 +133,14 @@ final class SimulationXml implements SimulationListener {
   }
 
   @Override
-  public void executed(GraphAction action, String line) {
+  public void executed(GraphAction action, ActionNames names) {
     if (action.isPseudo()) {
       section.add("pseudo_action").set("task", action.key()).set("node", action.node());
     } else if (action.isResourceOperation()) {
       boolean recurring = action.intervalMs() > 0 && !action.isOmittedFromHistory();
       section
           .add("rsc_action")
-          .set("resource", line.split(" +")[2])
+          .set("resource", names.resource(action))
           .set("op", action.task())
           .set("node", action.node())
           .set("interval", recurring ? action.intervalMs() : null);

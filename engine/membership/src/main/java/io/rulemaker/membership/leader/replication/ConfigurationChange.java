@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.List;
@@ -21,6 +22,7 @@ final class ConfigurationChange {
 
   final String what;
   String origin = Housekeeping.ORIGIN;
+  ChangePurpose purpose = ChangePurpose.AUTOMATIC;
 
   /** The version that the change is based on; see {@link Command.ChangeConfiguration#expected}. */
   @Nullable String expected;
@@ -79,7 +81,8 @@ final class ConfigurationChange {
       Command.@Nullable OnBehalfOf requester,
       @Nullable Consumer<Reply> client) {
     this(command.configuration(), command.what(), client);
-    this.origin = command.origin();
+    this.origin = command.author();
+    this.purpose = command.purpose();
     this.expected = command.expected();
     this.written = command.written();
     this.undoAfterMs = command.undoAfterMs();

@@ -161,6 +161,7 @@ record DocumentBuilder(
         .set(CibVersion.WRITTEN, Instant.ofEpochMilli(self.wallMs()).toString())
         .set("update-client", change.origin)
         .set("update-reason", change.what);
+    change.purpose.writeTo(change.cib());
   }
 
   /**

@@ -26,8 +26,7 @@ export class Failures extends Component {
       try {
         update({report: await get('/resilience'), failed: ''});
       } catch (error) {
-        // Without a summary, status 503 means that the first analysis is still running.
-        update({failed: error.status === 503 && !state.status.survival ? '' : error.message});
+        update({failed: error.message});
       }
     }
   }
@@ -58,9 +57,9 @@ export class Failures extends Component {
 }
 
 /** Summarizes whether the cluster survives every single failure. */
-export const resilienceText = ({verdict, unsurvivedFailures, simulatedFailures}) =>
+export const resilienceText = ({verdict, simulatedFailures}) =>
   verdict.reason === '' ? t('survivesAll')
-    : verdict.reason.startsWith(`${unsurvivedFailures} of `) ? t('unsurvivedFailures', unsurvivedFailures, simulatedFailures)
+    : verdict.outages > 0 ? t('unsurvivedFailures', verdict.outages, simulatedFailures)
       : t(`survives ${verdict.answer}`, verdict.reason);
 
 const affectedServices = each =>

@@ -28,8 +28,8 @@ export const agentOutput = failures => h(Loaded, {
   key: JSON.stringify(failures), from: '/timeline', optional: true,
   draw: ({timeline}) => failures.map(({op_key: key, task, node}) => {
     const resource = key.slice(0, key.lastIndexOf(`_${task}_`));
-    const event = timeline.events.findLast(each => each.kind === 'FAILURE'
-      && each.subject === resource && each.text.includes(`: ${task} on ${node} `));
+    const event = timeline.events.findLast(each => each.subject === resource
+      && each.operation?.task === task && each.operation.node === node);
     return event?.details.length > 0 && h('details', {class: 'output', open: failures.length <= 3},
       h('summary', {}, event.text), h('pre', {}, event.details.join('\n')));
   }),

@@ -96,7 +96,7 @@ export function logIn(name, token) {
 async function parse(response) {
   const json = await response.json();
   if (!response.ok) {
-    throw Object.assign(new Error(json.detail), {status: response.status});
+    throw new Error(json.detail);
   }
   return json;
 }

@@ -40,7 +40,7 @@ function bar(node, largest, needed, moveButton) {
       needed.length === 0 && node.obstacle && h('li', {class: 'bad'}, node.obstacle),
       node.contributions.map(part =>
         h('li', {}, h('b', {}, score(part)), ' ', part.source,
-          h('small', {}, ' ' + [part.text, ...part.source.startsWith('rule ') ? part.facts : []].join('; ')))),
+          h('small', {}, ' ' + [part.text, ...part.customRule ? part.facts : []].join('; ')))),
       node.promotion.map(part =>
         h('li', {}, t('forPromotion', score(part)), ' ', part.source, h('small', {}, ' ' + part.text)))),
     needed.length > 0 && h('p', {}, h('small', {}, t('needed', node.node)), ' ', needed.join('; ')),
