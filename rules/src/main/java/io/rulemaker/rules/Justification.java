@@ -44,9 +44,14 @@ public record Justification(String rule, String file, List<String> facts, List<S
     Set<String> facts = new LinkedHashSet<>();
     Set<String> values = new LinkedHashSet<>();
     for (Object fact : matched) {
-      facts.add(shown(fact, words));
-      if (!(fact instanceof ClusterNode || fact instanceof ConfiguredResource)) {
-        values.add(shown(fact, words));
+      String shown = shown(fact, words);
+      boolean object = fact instanceof ClusterNode || fact instanceof ConfiguredResource;
+      if (!object) {
+        values.add(shown);
+      }
+      // That a node or resource merely exists explains nothing.
+      if (!object || !usedFields(fact, words).isEmpty()) {
+        facts.add(shown);
       }
     }
     for (Negation negation : all == null ? List.<Negation>of() : Negation.in(text, matched)) {
@@ -57,7 +62,6 @@ public record Justification(String rule, String file, List<String> facts, List<S
         values.addAll(actual);
       }
     }
-    facts.removeIf(fact -> fact.matches("(node|resource) \\S+ exists"));
     return new Justification(rule, source.file(), List.copyOf(facts), List.copyOf(values));
   }
 
@@ -117,22 +121,24 @@ public record Justification(String rule, String file, List<String> facts, List<S
     } else if (fact instanceof LastPromotion it) {
       return "%s was last promoted on %s".formatted(it.resource(), it.node());
     } else if (fact instanceof ConfiguredResource it) {
-      return describe("resource " + it.id(), fact, words, "id");
+      return describe("resource " + it.id(), fact, words);
     } else if (fact instanceof ClusterNode it) {
-      return describe("node " + it.name(), fact, words, "name");
+      return describe("node " + it.name(), fact, words);
     }
     String type = plain(fact.getClass().getSimpleName());
     return describe(
-        fact instanceof ClusterEvent ? "the event '" + type + "'" : "the " + type, fact, words, "");
+        fact instanceof ClusterEvent ? "the event '" + type + "'" : "the " + type, fact, words);
   }
 
-  /**
-   * Describes the components of a fact that a rule uses and that have a value.
-   *
-   * @param words the words of the rule
-   * @param key the component that the subject already names
-   */
-  private static String describe(String subject, Object fact, List<String> words, String key) {
+  private static String describe(String subject, Object fact, List<String> words) {
+    String fields = usedFields(fact, words);
+    return subject + (fields.isEmpty() ? " exists" : fields);
+  }
+
+  /** Describes the components of a fact that the words of a rule name, and that have a value. */
+  private static String usedFields(Object fact, List<String> words) {
+    String key =
+        fact instanceof ConfiguredResource ? "id" : fact instanceof ClusterNode ? "name" : "";
     List<String> states = new ArrayList<>();
     List<String> values = new ArrayList<>();
     for (RecordComponent component : fact.getClass().getRecordComponents()) {
@@ -146,9 +152,7 @@ public record Justification(String rule, String file, List<String> facts, List<S
     }
     String is = states.isEmpty() ? "" : " is " + String.join(", ", states);
     String has = values.isEmpty() ? "" : " has " + String.join(", ", values);
-    return subject
-        + (is.isEmpty() && has.isEmpty() ? " exists" : is)
-        + (is.isEmpty() || has.isEmpty() ? has : " and" + has);
+    return is + (is.isEmpty() || has.isEmpty() ? has : " and" + has);
   }
 
   private static Object value(RecordComponent component, Object fact) {

@@ -71,10 +71,10 @@ final class ExplainCommand implements Callable<Integer> {
       explainNode(explainer, resource);
     } else {
       ResourceExplanation explanation = explainer.resource(resource);
-      List<String> commands = Suggestion.find(decision.cluster(), resource, null);
+      Suggestion.Commands commands = Suggestion.find(decision.cluster(), resource, null);
       List<String> lines = new ArrayList<>(ExplanationText.of(explanation));
       lines.addAll(describe(commands));
-      input.output.show(new Explanation(explanation, commands), lines);
+      input.output.show(new Explanation(explanation, commands.lines()), lines);
     }
     return ExitCodes.OK;
   }
@@ -100,7 +100,7 @@ final class ExplainCommand implements Callable<Integer> {
     ResourceExplanation explanation = explainer.resource(resource);
     List<String> lines = new ArrayList<>(List.of(standing.answer()));
     standing.points().forEach(point -> lines.add("  * " + point));
-    List<String> commands = Suggestion.find(decision.cluster(), resource, node);
+    Suggestion.Commands commands = Suggestion.find(decision.cluster(), resource, node);
     lines.addAll(describe(commands));
     lines.addAll(ExplanationText.of(explanation));
     NodeExplanation result =
@@ -110,19 +110,18 @@ final class ExplainCommand implements Callable<Integer> {
             standing.runs(),
             standing.answer(),
             standing.points(),
-            commands,
+            commands.lines(),
             explanation);
     input.output.show(result, lines);
   }
 
-  private static List<String> describe(List<String> commands) {
+  private static List<String> describe(Suggestion.Commands commands) {
     List<String> lines = new ArrayList<>();
-    if (!commands.isEmpty()) {
-      boolean retries = commands.stream().anyMatch(each -> each.startsWith("resource cleanup"));
+    if (!commands.lines().isEmpty()) {
       lines.add(
           "Suggested commands, tested in a simulation"
-              + (retries ? " (fix the cause of the failures first):" : ":"));
-      commands.forEach(command -> lines.add("  " + Program.NAME + " " + command));
+              + (commands.clearFailures() ? " (fix the cause of the failures first):" : ":"));
+      commands.lines().forEach(command -> lines.add("  " + Program.NAME + " " + command));
     }
     return lines;
   }

@@ -102,7 +102,7 @@ public final class SchedulerQueries {
         placement,
         obstacles,
         Relation.of(cluster, resource),
-        Suggestion.find(cluster, resource, null),
+        Suggestion.find(cluster, resource, null).lines(),
         PlacementOptions.of(cib, explainer, resource));
   }
 

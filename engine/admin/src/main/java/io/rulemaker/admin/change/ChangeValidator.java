@@ -56,7 +56,10 @@ record ChangeValidator(
                 + " with 'rulemaker cluster watchdog enable'");
       }
     }
-    List<Problem> errors = newErrors(changed, error -> force);
+    // A new cluster has fencing enabled and no device, which its first resources do not cause.
+    boolean first = addsFirstResources(changed);
+    List<Problem> errors =
+        newErrors(changed, error -> force || (first && error.code() == Code.NO_FENCE_DEVICE));
     if (!errors.isEmpty()) {
       throw rejected(summary(errors));
     }
@@ -137,12 +140,8 @@ record ChangeValidator(
   /** Returns the new errors that are not tolerated, and warns about all other new problems. */
   private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
     List<Problem> errors = new ArrayList<>();
-    boolean firstResources = addsFirstResources(changed);
     for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
-      // Fencing without a device is no error in an empty cluster, but the resources did not cause
-      // it.
-      boolean exposed = firstResources && problem.code() == Code.NO_FENCE_DEVICE;
-      if (problem.severity() == Severity.ERROR && !tolerated.test(problem) && !exposed) {
+      if (problem.severity() == Severity.ERROR && !tolerated.test(problem)) {
         errors.add(problem);
       } else {
         warnings.accept(problem.toString());

@@ -18,6 +18,7 @@ import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.EnumSet;
 
@@ -59,10 +60,9 @@ public final class StatusDocuments {
     json.set("resources", status.get("resources"));
     json.set("tickets", MAPPER.valueToTree(TicketState.of(cluster)));
     ArrayNode failures = json.putArray("failures");
-    Page page = Page.ofXml(new XmlNode("status"), Times.UTC);
-    new FailureSection(View.ofNative(cluster), page).write();
-    for (Element failure : page.xml.toElement().descendants("failure")) {
-      failure.forEachAttribute(failures.addObject()::put);
+    View view = View.ofNative(cluster);
+    for (FailedOperationEntry failure : FailureSection.failures(cluster)) {
+      FailureSection.attributes(failure, view, Times.UTC).forEach(failures.addObject()::put);
     }
     json.set("fencings", MAPPER.valueToTree(state.fencings()));
     PolicyRecord policies = PolicyRecord.of(state.cib());

@@ -5,7 +5,10 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +34,8 @@ public record FailureSection(View view, Page page) {
               .map(view.shows(Show.FAILURE_FIELDS) ? this::fields : this::sentence)
               .toList());
       XmlNode list = page.xml.add("failures");
-      failures.forEach(failure -> addXml(failure, list.add("failure")));
+      failures.forEach(
+          failure -> attributes(failure, view, page.times).forEach(list.add("failure")::set));
     }
   }
 
@@ -105,25 +109,28 @@ public record FailureSection(View view, Page page) {
     return line + (entry.has("exec-time") ? ", exec=" + entry.get("exec-time") + "ms" : "");
   }
 
-  private void addXml(FailedOperationEntry failure, XmlNode xml) {
+  /** Returns the fields of a failure, by their names in XML and JSON. */
+  public static Map<String, String> attributes(
+      FailedOperationEntry failure, View view, Times times) {
     Element entry = failure.xml();
-    xml.set(
-            entry.has("operation_key") || view.shows(Show.UNIFORM_FAILURES) ? "op_key" : "id",
-            failure.key())
-        .set("node", failure.node())
-        .set("exitstatus", result(entry))
-        .set(
-            "exitreason", entry.get("exit-reason", view.shows(Show.UNIFORM_FAILURES) ? "" : "none"))
-        .set("exitcode", HistorySection.exitCode(entry))
-        .set("call", entry.get("call-id"))
-        .set("status", view.stateText(state(entry)));
+    boolean uniform = view.shows(Show.UNIFORM_FAILURES);
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put(entry.has("operation_key") || uniform ? "op_key" : "id", failure.key());
+    all.put("node", failure.node());
+    all.put("exitstatus", view.exitText(HistorySection.exitCode(entry)));
+    all.put("exitreason", entry.get("exit-reason", uniform ? "" : "none"));
+    all.put("exitcode", String.valueOf(HistorySection.exitCode(entry)));
+    all.put("call", entry.get("call-id"));
+    all.put("status", view.stateText(state(entry)));
     long changed = Times.read(entry, "last-rc-change");
-    if (changed > 0 || view.shows(Show.UNIFORM_FAILURES)) {
-      xml.set("last-rc-change", changed > 0 ? page.times.iso(changed) : null)
-          .set("queued", entry.get("queue-time"))
-          .set("exec", entry.get("exec-time"))
-          .set("interval", entry.get("interval", "0"))
-          .set("task", entry.get("operation"));
+    if (changed > 0 || uniform) {
+      all.put("last-rc-change", changed > 0 ? times.iso(changed) : null);
+      all.put("queued", entry.get("queue-time"));
+      all.put("exec", entry.get("exec-time"));
+      all.put("interval", entry.get("interval", "0"));
+      all.put("task", entry.get("operation"));
     }
+    all.values().removeIf(Objects::isNull);
+    return all;
   }
 }

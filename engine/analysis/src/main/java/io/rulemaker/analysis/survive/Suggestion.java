@@ -44,6 +44,9 @@ public final class Suggestion {
   private final Outcome unchanged;
   private final Set<String> goal = new TreeSet<>();
 
+  /** The arguments of the {@code rulemaker} commands to run, in order. */
+  public record Commands(List<String> lines, boolean clearFailures) {}
+
   /** The state in which a simulated cluster converges. */
   private record Outcome(Cluster cluster, Map<String, Set<String>> services, List<String> fenced) {
     Set<String> nodesOf(String service) {
@@ -70,15 +73,17 @@ public final class Suggestion {
   }
 
   /**
-   * Returns the arguments of the {@code rulemaker} commands to run, in order. Returns an empty list
-   * if the goal is reached anyway, or if no safe commands were found.
+   * Returns no commands if the goal is reached anyway, or if no safe commands were found.
    *
    * @param cluster a cluster whose status has been read
    * @param node where the resource should run or, if it already runs there unpromoted, be promoted;
    *     null for any node
    */
-  public static List<String> find(Cluster cluster, Resource resource, Node node) {
-    return new Suggestion(cluster, resource, node).find().stream().map(Step::command).toList();
+  public static Commands find(Cluster cluster, Resource resource, Node node) {
+    List<Step> steps = new Suggestion(cluster, resource, node).find();
+    return new Commands(
+        steps.stream().map(Step::command).toList(),
+        steps.stream().anyMatch(step -> step.event() instanceof Event.HistoryCleared));
   }
 
   private List<Step> find() {

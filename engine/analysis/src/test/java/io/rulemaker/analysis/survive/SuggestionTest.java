@@ -31,7 +31,7 @@ class SuggestionTest {
     SchemaUpgrade.upgrade(cib, notice -> {});
     Cluster cluster =
         new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(cib, 1_800_000_000L));
-    return Suggestion.find(cluster, cluster.resource("webs"), cluster.nodes.named("n2"));
+    return Suggestion.find(cluster, cluster.resource("webs"), cluster.nodes.named("n2")).lines();
   }
 
   @Test

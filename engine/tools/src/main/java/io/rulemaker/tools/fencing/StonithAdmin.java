@@ -128,7 +128,7 @@ public final class StonithAdmin extends Tool {
     commands.add(
         "-s --list-targets DEVICE",
         "List the targets that a fence device reports it can fence.",
-        device -> printList("fence targets", DeviceTargets.names(query(device, "list"))));
+        device -> printList("fence targets", "target", DeviceTargets.names(query(device, "list"))));
     commands.add(
         "-h --last NODE", "Print the time at which a node was last fenced.", this::printLast);
     commands.add(
@@ -247,6 +247,7 @@ public final class StonithAdmin extends Tool {
     if (target == null) {
       printList(
           "registered fence devices",
+          "device",
           cluster.primitives().stream()
               .filter(d -> d.config.fenceDevice())
               .map(d -> InstanceIds.stripInstanceNumber(d.id))
@@ -257,24 +258,25 @@ public final class StonithAdmin extends Tool {
     List<Primitive> devices =
         node == null ? List.of() : new FenceDeviceCoverage(cluster).devicesTargeting(node);
     printList(
-        "fence devices", devices.stream().map(d -> InstanceIds.stripInstanceNumber(d.id)).toList());
+        "fence devices",
+        "device",
+        devices.stream().map(d -> InstanceIds.stripInstanceNumber(d.id)).toList());
   }
 
   private void printAgents() {
     call.process().requireOwnProcess();
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      printList("installed fence devices", agents.list("stonith", null));
+      printList("installed fence devices", "device", agents.list("stonith", null));
     }
   }
 
-  private void printList(String title, List<String> entries) {
+  private void printList(String title, String noun, List<String> entries) {
     List<String> names = entries.stream().distinct().toList();
     XmlNode list = output.xml().add("list").set("name", title).set("count", names.size());
     for (String name : names) {
       output.line(name);
       list.add("item").set("name", "device").text(name);
     }
-    String noun = title.endsWith("targets") ? "target" : "device";
     output.line("%d fence %s%s found", names.size(), noun, names.size() == 1 ? "" : "s");
   }
 
