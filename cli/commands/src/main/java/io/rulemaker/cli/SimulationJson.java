@@ -69,23 +69,21 @@ final class SimulationJson implements SimulationListener {
     return new ScoreListener() {
       @Override
       public void allocation(String phase, Resource resource, Node node, int score) {
-        scores
-            .addObject()
-            .put("kind", "allocation")
-            .put("phase", phase)
-            .put("resource", resource.id)
-            .put("node", node.name)
-            .put("score", Score.text(score));
+        put(
+            scores.addObject().put("kind", "allocation").put("phase", phase),
+            resource,
+            node,
+            score);
       }
 
       @Override
       public void promotion(Resource instance, Node node, int score) {
-        scores
-            .addObject()
-            .put("kind", "promotion")
-            .put("resource", instance.id)
-            .put("node", node == null ? null : node.name)
-            .put("score", Score.text(score));
+        put(scores.addObject().put("kind", "promotion"), instance, node, score);
+      }
+
+      private void put(ObjectNode entry, Resource resource, Node node, int score) {
+        entry.put("resource", resource.id).put("node", node == null ? null : node.name);
+        entry.put("score", Score.text(score));
       }
     };
   }

@@ -15,7 +15,6 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.IdPreserver;
 import io.rulemaker.cib.edit.AgentEntries;
-import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.ConsoleSettings;
@@ -199,7 +198,9 @@ public final class DocumentChanges {
         context.edit(
             (edit, state) -> {
               int resources = edit.result().childrenOf("resources").size();
-              overwrite(edit, replacement.create(state));
+              Element created = replacement.create(state);
+              edit.result().removeChildren(child -> true);
+              created.children().forEach(section -> edit.result().add(section.copy()));
               ConsoleSettings.keep(state.cib().child("configuration"), edit.result());
               if (resources > 0
                   && edit.result().childrenOf("resources").isEmpty()
@@ -212,11 +213,6 @@ public final class DocumentChanges {
               }
               return description;
             });
-  }
-
-  private static void overwrite(ConfigurationEdit edit, Element configuration) {
-    edit.result().removeChildren(child -> true);
-    configuration.children().forEach(section -> edit.result().add(section.copy()));
   }
 
   /**

@@ -23,7 +23,6 @@ import io.rulemaker.cib.value.IsoDuration;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
-import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import java.time.Instant;
@@ -117,7 +116,8 @@ public final class ResourceChanges {
   private static Change stopAndStart(String id, String node) {
     return context -> {
       context.rejectUndoDelay();
-      Set<String> nodes = activeNodes(context.state(), id);
+      Set<String> nodes =
+          ActiveNodes.of(ActiveNodes.require(Cibs.observe(context.state().cib()), id)).keySet();
       if (nodes.isEmpty()) {
         throw NOT_FOUND.exception(
             "Resource '%1$s' is not running. Start it with 'rulemaker resource start %1$s'.", id);
@@ -297,10 +297,6 @@ public final class ResourceChanges {
     String expiredAt = expiredOnly ? Dates.formatUtc(Instant.now()) : null;
     return Change.edit(
         (edit, state) -> "Removed " + String.join(", ", edit.clear(id, node, expiredAt)));
-  }
-
-  private static Set<String> activeNodes(Reply.State state, String id) {
-    return ActiveNodes.of(ActiveNodes.require(Cibs.observe(state.cib()), id)).keySet();
   }
 
   private static String currentNode(Cluster cluster, String id, boolean promoted) {

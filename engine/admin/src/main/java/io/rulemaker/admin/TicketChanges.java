@@ -3,7 +3,6 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.common.Cibs;
@@ -32,35 +31,22 @@ public final class TicketChanges {
                 + " it anyway.",
             ticket, known);
       }
-      switch (action) {
-        case GRANT -> submit(context, ticket, true, null, "Granted");
-        case REVOKE -> submit(context, ticket, false, null, "Revoked");
-        case STANDBY -> submit(context, ticket, null, true, "Enabled standby for");
-        case ACTIVATE -> submit(context, ticket, null, false, "Activated");
-      }
-      TicketState before =
-          known.contains(ticket)
-              ? tickets.get(known.indexOf(ticket))
-              : new TicketState(ticket, false, false);
-      if (changes(before, action)) {
+      boolean granted = tickets.stream().anyMatch(it -> it.id().equals(ticket) && it.granted());
+      boolean standby = tickets.stream().anyMatch(it -> it.id().equals(ticket) && it.standby());
+      Step step =
+          switch (action) {
+            case GRANT -> new Step(true, null, "Granted", !granted);
+            case REVOKE -> new Step(false, null, "Revoked", granted);
+            case STANDBY -> new Step(null, true, "Enabled standby for", !standby);
+            case ACTIVATE -> new Step(null, false, "Activated", standby);
+          };
+      Event event = new Event.TicketChanged(ticket, step.granted, step.standby);
+      context.submit(new Command.SubmitEvent(event), step.verb + " ticket " + ticket);
+      if (step.hasEffect) {
         context.undoWith(new ChangeResult.Undo(null, ticket, action.inverse()));
       }
     };
   }
 
-  private static boolean changes(TicketState state, TicketAction action) {
-    return switch (action) {
-      case GRANT -> !state.granted();
-      case REVOKE -> state.granted();
-      case STANDBY -> !state.standby();
-      case ACTIVATE -> state.standby();
-    };
-  }
-
-  private static void submit(
-      ChangeContext context, String ticket, Boolean granted, Boolean standby, String verb) {
-    context.submit(
-        new Command.SubmitEvent(new Event.TicketChanged(ticket, granted, standby)),
-        verb + " ticket " + ticket);
-  }
+  private record Step(Boolean granted, Boolean standby, String verb, boolean hasEffect) {}
 }

@@ -128,31 +128,15 @@ public sealed interface Command extends Message {
         Element cib, Element configuration, String what, String origin, long undoAfterMs) {
       String expected = CibVersion.of(cib).configuration();
       String written = cib.get(CibVersion.WRITTEN);
+      ChangePurpose edit = ChangePurpose.EDIT;
       return new ChangeConfiguration(
-          expected,
-          configuration,
-          what,
-          origin,
-          null,
-          ChangePurpose.EDIT,
-          undoAfterMs,
-          written,
-          false,
-          0);
+          expected, configuration, what, origin, null, edit, undoAfterMs, written, false, 0);
     }
 
-    public ChangeConfiguration withOverrides(boolean force, long minAdminEpoch) {
+    /** Returns a copy with the given {@code forced} flag and minimum admin epoch. */
+    public ChangeConfiguration withOverrides(boolean force, long min) {
       return new ChangeConfiguration(
-          expected,
-          configuration,
-          what,
-          origin,
-          user,
-          purpose,
-          undoAfterMs,
-          written,
-          force,
-          minAdminEpoch);
+          expected, configuration, what, origin, user, purpose, undoAfterMs, written, force, min);
     }
 
     public ChangeConfiguration by(@Nullable String who, ChangePurpose why) {
@@ -172,18 +156,9 @@ public sealed interface Command extends Message {
       return who.equals(user) ? by(who, why) : from(who + " (" + claimed + ")", null, why);
     }
 
-    private ChangeConfiguration from(String client, @Nullable String who, ChangePurpose why) {
+    private ChangeConfiguration from(String tool, @Nullable String who, ChangePurpose why) {
       return new ChangeConfiguration(
-          expected,
-          configuration,
-          what,
-          client,
-          who,
-          why,
-          undoAfterMs,
-          written,
-          forced,
-          adminEpoch);
+          expected, configuration, what, tool, who, why, undoAfterMs, written, forced, adminEpoch);
     }
 
     static String line(String text, String field) {

@@ -3,6 +3,7 @@ package io.rulemaker.admin.change;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Reply;
+import java.util.concurrent.CompletableFuture;
 
 /** A requested change to the cluster. A change has no effect until it is applied. */
 @FunctionalInterface
@@ -15,11 +16,23 @@ public interface Change {
     return context -> context.edit(edit);
   }
 
-  /** Returns a change that is {@link Uninterruptible} while it runs. */
+  /**
+   * Returns a change that delays the exit of this process, such as after Ctrl-C, until it is
+   * complete. It protects steps whose intermediate state must not last, such as those of a restart.
+   */
   static Change uninterruptible(Change steps) {
     return context -> {
-      try (Uninterruptible ignored = new Uninterruptible(context.listener.warnings())) {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      Thread hook = new Thread(() -> context.delayExit(done), "finish-operation");
+      Runtime.getRuntime().addShutdownHook(hook);
+      try {
         steps.run(context);
+      } finally {
+        try {
+          Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+          done.complete(null);
+        }
       }
     };
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs one {@link Change} and provides its only access to the cluster. In a dry run, the connection
@@ -44,7 +45,7 @@ public final class ChangeContext {
   private final Caller caller;
   private final Analyzer analyzer;
   private final ChangeOptions options;
-  final ChangeListener listener;
+  private final ChangeListener listener;
   private final List<String> messages = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean changed;
@@ -250,7 +251,7 @@ public final class ChangeContext {
     purpose = new ChangePurpose(kind, subject);
   }
 
-  /** Marks the current edit as the stop or the start of a restart, and returns its description. */
+  /** Marks an edit as the stop or the start of a restart, and returns its description. */
   public String restartStep(ChangePurpose.Kind step, String subject) {
     purpose(step, subject);
     String action = step == ChangePurpose.Kind.RESTART_STOP ? "stop" : "start";
@@ -311,6 +312,14 @@ public final class ChangeContext {
     if (!options.dryRun()) {
       expected.require(
           ConvergenceWaiter.await(connection, version, options.timeoutSeconds()), analyzer);
+    }
+  }
+
+  void delayExit(CompletableFuture<Void> done) {
+    try {
+      listener.warnings().accept("Interrupted: finishing the operation before exiting.");
+    } finally {
+      done.join();
     }
   }
 

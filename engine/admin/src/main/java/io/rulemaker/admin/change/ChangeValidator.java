@@ -44,13 +44,13 @@ record ChangeValidator(
    */
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
-    boolean watchdogs = usesWatchdogFencing(changed);
+    boolean watchdogs = watchdog(changed).isEnabled();
     boolean fences = ClusterProperties.of(changed, Cibs.nowSeconds()).fencingEnabled();
-    if (fences && watchdogs != usesWatchdogFencing(state.cib())) {
+    if (fences && watchdogs != watchdog(state.cib()).isEnabled()) {
       // Validate with the value of have-watchdog that the leader will set after the change.
       ConfigurationEdit edit = new ConfigurationEdit(changed);
       changed = Cibs.with(changed, edit.property("have-watchdog", "" + watchdogs).result());
-      if (watchdogs && !armsWatchdogs(changed)) {
+      if (watchdogs && watchdog(changed).deviceTimeoutMs().orElse(0) <= 0) {
         warnings.accept(
             "warning: watchdog fencing works only on members that have armed a watchdog; arm them"
                 + " with 'rulemaker cluster watchdog enable'");
@@ -116,14 +116,8 @@ record ChangeValidator(
     }
   }
 
-  private static boolean armsWatchdogs(Element cib) {
-    ClusterProperties properties = ClusterProperties.of(cib, Cibs.nowSeconds());
-    return new WatchdogOptions(properties::value).deviceTimeoutMs().orElse(0) > 0;
-  }
-
-  private static boolean usesWatchdogFencing(Element cib) {
-    ClusterProperties properties = ClusterProperties.of(cib, Cibs.nowSeconds());
-    return new WatchdogOptions(properties::value).isEnabled();
+  private static WatchdogOptions watchdog(Element cib) {
+    return new WatchdogOptions(ClusterProperties.of(cib, Cibs.nowSeconds())::value);
   }
 
   /** Returns whether the cluster has no resources yet, and a change keeps its properties. */

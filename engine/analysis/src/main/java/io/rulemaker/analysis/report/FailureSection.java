@@ -64,7 +64,7 @@ public record FailureSection(View view, Page page) {
     }
     line.append(HistorySection.task(entry)).append(" on ").append(failure.node());
     if (state(entry) == 0) {
-      line.append(" returned '%s'".formatted(result(entry)));
+      line.append(" returned '%s'".formatted(view.exitText(HistorySection.exitCode(entry))));
       line.append(reason.isEmpty() ? "" : " (" + reason + ")");
     } else {
       line.append(" could not be executed (").append(view.stateText(state(entry)));
@@ -77,10 +77,6 @@ public record FailureSection(View view, Page page) {
     return line + (took > 0 ? " after " + ResultText.ofDuration(took) : "");
   }
 
-  private String result(Element entry) {
-    return view.exitText(HistorySection.exitCode(entry));
-  }
-
   private String fields(FailedOperationEntry failure) {
     Element entry = failure.xml();
     StringBuilder line =
@@ -89,7 +85,7 @@ public record FailureSection(View view, Page page) {
                 .formatted(
                     failure.key(),
                     failure.node(),
-                    result(entry),
+                    view.exitText(HistorySection.exitCode(entry)),
                     HistorySection.exitCode(entry),
                     entry.get("call-id", "unknown"),
                     view.stateText(state(entry))));

@@ -30,11 +30,8 @@ public record ScoreFormatter(boolean scores, boolean utilization, Consumer<Strin
   @Override
   public void promotion(Resource instance, Node node, int score) {
     if (scores) {
-      String where =
-          node == null
-              ? " promotion score (inactive): "
-              : " promotion score on " + node.name + ": ";
-      lines.accept(instance.id + where + Score.text(score));
+      String where = node == null ? "(inactive)" : "on " + node.name;
+      lines.accept(instance.id + " promotion score " + where + ": " + Score.text(score));
     }
   }
 

@@ -115,27 +115,24 @@ public final class Injections {
     }
     NodeState state = document.resolveNodeState(spec.node());
     failCounts.count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
-    OperationRecord operation = record(spec, resource.config.agent(), clockSeconds);
+    AgentName agent = resource.config.agent();
+    OperationRecord operation =
+        new OperationRecord(
+            new OperationRecord.Agent(name, agent.agentClass(), agent.provider(), agent.type()),
+            spec.task(),
+            spec.intervalMs(),
+            0,
+            spec.node(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            OperationRecord.Ending.simulated(
+                spec.exitCode(), "Simulated action result", clockSeconds));
     if (!new HistoryWriter(document).record(state, name, operation)) {
       errors.accept("Invalid resource name: " + name);
     }
-  }
-
-  private static OperationRecord record(
-      FailedOperationSpec spec, AgentName agent, long clockSeconds) {
-    return new OperationRecord(
-        new OperationRecord.Agent(
-            spec.resource(), agent.agentClass(), agent.provider(), agent.type()),
-        spec.task(),
-        spec.intervalMs(),
-        0,
-        spec.node(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        OperationRecord.Ending.simulated(spec.exitCode(), "Simulated action result", clockSeconds));
   }
 
   /**

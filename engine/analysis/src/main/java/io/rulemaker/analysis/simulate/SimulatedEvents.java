@@ -13,20 +13,19 @@ import java.util.Optional;
  * see them in the next decision. Without custom policies nothing is recorded, so that the resulting
  * CIB matches that of {@code crm_simulate}.
  */
-final class SimulatedEvents {
-  private final EventRecorder recorder;
-
-  private SimulatedEvents(Element cib, long nowSeconds) {
-    recorder = new EventRecorder(cib, 0);
-    recorder.setTime(nowSeconds * 1000);
-  }
+record SimulatedEvents(EventRecorder recorder) {
 
   /**
    * Creates a recorder that adds events to the CIB at the cluster's current time. Returns empty if
    * the cluster has no custom policies.
    */
   static Optional<SimulatedEvents> of(Element cib, Cluster cluster) {
-    return cluster.policies.user().map(user -> new SimulatedEvents(cib, cluster.now));
+    if (cluster.policies.user().isEmpty()) {
+      return Optional.empty();
+    }
+    EventRecorder recorder = new EventRecorder(cib, 0);
+    recorder.setTime(cluster.now * 1000);
+    return Optional.of(new SimulatedEvents(recorder));
   }
 
   /** Records requested changes before they are applied. */

@@ -65,7 +65,7 @@ public final class Simulation {
     this.clockSeconds = clockSeconds;
   }
 
-  /** Selects {@link FailCountWriter#incrementing} for injected failures, and returns this. */
+  /** Selects {@link FailCountWriter#alwaysIncrements} for injected failures, and returns this. */
   public Simulation incrementingFailCounts() {
     incrementsFailCounts = true;
     return this;
@@ -151,9 +151,8 @@ public final class Simulation {
   private Cluster modify(Cluster cluster) {
     listeners.forEach(SimulationListener::modifying);
     SimulatedEvents.of(cib, cluster).ifPresent(events -> events.inject(request.injections()));
-    request
-        .injections()
-        .apply(cib, cluster, failCounts(cluster), clockSeconds, this::injecting, this::error);
+    Injections injections = request.injections();
+    injections.apply(cib, cluster, failCounts(cluster), clockSeconds, this::injecting, this::error);
     EffectiveTime time = effectiveTime();
     Cluster modified = observe(time);
     listeners.forEach(listener -> listener.modificationsDone(modified, time));

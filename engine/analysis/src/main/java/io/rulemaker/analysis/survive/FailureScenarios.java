@@ -120,9 +120,8 @@ record FailureScenarios(
   private static void disable(String device, Element cib) {
     for (Element primitive : cib.child("configuration").descendants("primitive")) {
       if (device.equals(primitive.id())) {
-        Element meta = primitive.add(new Element("meta_attributes").set("id", device + "-lost"));
-        Element pair = meta.add(new Element("nvpair").set("id", device + "-lost-role"));
-        pair.set("name", "target-role").set("value", "Stopped");
+        Element meta = primitive.add("meta_attributes", device + "-lost");
+        meta.addPair(device + "-lost-role", "target-role", "Stopped");
       }
     }
   }

@@ -1,5 +1,7 @@
 package io.rulemaker.node.request;
 
+import static io.rulemaker.membership.Command.ChangeConfiguration.REVERTS_UNCONFIRMED;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ChangeReverter;
 import io.rulemaker.cib.integration.ConsoleSettings;
@@ -107,17 +109,13 @@ public final class UnconfirmedChangeWatcher {
     ConfiguredPolicies.dropOmitted(cib.child("configuration"), configuration);
     // A rollback must not restore a revoked token.
     ConsoleSettings.keep(cib.child("configuration"), configuration);
+    String what =
+        "the change (version " + expired.after() + ") was reverted: not confirmed in time";
+    String origin = Housekeeping.ORIGIN + " on " + node;
     Command command =
         configuration.contentEquals(cib.child("configuration"))
             ? new Command.ConfirmChange() // The change has already been reverted.
-            : Command.ChangeConfiguration.of(
-                    cib,
-                    configuration,
-                    "the change (version "
-                        + expired.after()
-                        + ") was reverted: not confirmed in time",
-                    Housekeeping.ORIGIN + " on " + node,
-                    Command.ChangeConfiguration.REVERTS_UNCONFIRMED)
+            : Command.ChangeConfiguration.of(cib, configuration, what, origin, REVERTS_UNCONFIRMED)
                 .by(null, ChangePurpose.AUTOMATIC);
     member.ask(command, result -> onResult(expired, result));
   }

@@ -137,24 +137,16 @@ final class Attributes {
     Resource resource = request.resource();
     reportDuplicates(resource);
     String owner = owners(resource, "delete").get(0);
-    unique(owner)
-        .ifPresent(
-            pair -> {
-              request.edit(
-                  configuration ->
-                      Request.definition(configuration, owner)
-                          .ifPresent(
-                              definition ->
-                                  definition
-                                      .children(options.setTag)
-                                      .forEach(
-                                          set ->
-                                              set.removeChildren(
-                                                  child -> pair.id().equals(child.id())))));
-              request.inform(
-                  "Deleted '%s' option: id=%s%s name=%s",
-                  owner, pair.id(), setText(options.setId), name);
-            });
+    Element pair = unique(owner).orElse(null);
+    if (pair != null) {
+      request.edit(
+          configuration ->
+              Request.definition(configuration, owner).stream()
+                  .flatMap(definition -> definition.children(options.setTag).stream())
+                  .forEach(set -> set.removeChildren(child -> pair.id().equals(child.id()))));
+      request.inform(
+          "Deleted '%s' option: id=%s%s name=%s", owner, pair.id(), setText(options.setId), name);
+    }
   }
 
   private static String setText(String setId) {

@@ -2,7 +2,6 @@ package io.rulemaker.tools.resource;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One call of {@code crm_resource}: its options, its output and the initial cluster state. */
@@ -178,35 +176,30 @@ final class Request {
    * that it never acts on an intermediate state.
    */
   void edit(List<Consumer<Element>> steps) {
-    edit(
-        steps,
-        context ->
-            "crm_resource changed " + Objects.requireNonNullElse(options.resource, "constraints"));
-  }
-
-  /** Applies an edit with the given description in the configuration history. */
-  void edit(Function<ChangeContext, String> description, Consumer<Element> step) {
-    edit(List.of(step), description);
-  }
-
-  private void edit(List<Consumer<Element>> steps, Function<ChangeContext, String> description) {
     Optional<CibFile> file = call.file();
     if (file.isPresent()) {
       steps.forEach(step -> editFile(file.get(), step));
       return;
     }
-    Change change =
-        context ->
-            context.editAsStep(
-                (edit, state) -> {
-                  steps.forEach(step -> step.accept(edit.result()));
-                  if (CibSchema.violation(Cibs.with(state.cib(), edit.result().copy())).isPresent()
-                      && CibSchema.violation(state.cib()).isEmpty()) {
-                    throw failure(ExitStatus.CONFIG);
-                  }
-                  return description.apply(context);
-                });
-    call.admin().apply(change, ChangeOptions.DEFAULT, call.warningPrinter());
+    String subject = Objects.requireNonNullElse(options.resource, "constraints");
+    Change.Edit edit = asEdit(steps, "crm_resource changed " + subject);
+    apply(context -> context.editAsStep(edit), ChangeOptions.DEFAULT);
+  }
+
+  /** Combines steps into one edit, which must not introduce a violation of the schema. */
+  static Change.Edit asEdit(List<Consumer<Element>> steps, String description) {
+    return (edit, state) -> {
+      steps.forEach(step -> step.accept(edit.result()));
+      if (CibSchema.violation(Cibs.with(state.cib(), edit.result().copy())).isPresent()
+          && CibSchema.violation(state.cib()).isEmpty()) {
+        throw failure(ExitStatus.CONFIG);
+      }
+      return description;
+    };
+  }
+
+  void apply(Change change, ChangeOptions how) {
+    call.admin().apply(change, how, call.warningPrinter());
   }
 
   private static void editFile(CibFile file, Consumer<Element> step) {

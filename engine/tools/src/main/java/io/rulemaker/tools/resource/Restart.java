@@ -1,14 +1,17 @@
 package io.rulemaker.tools.resource;
 
+import static io.rulemaker.admin.change.ChangeOptions.DEFAULT;
 import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_START;
 import static io.rulemaker.membership.ChangePurpose.Kind.RESTART_STOP;
 
 import io.rulemaker.admin.ResourceChanges;
-import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
-import io.rulemaker.admin.change.Uninterruptible;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.cib.edit.PlacementEdit;
 import io.rulemaker.scheduler.Decision;
@@ -19,6 +22,7 @@ import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The commands that wait for the cluster: {@code --restart} and {@code --wait}. */
 record Restart(Request request) {
@@ -42,12 +46,8 @@ record Restart(Request request) {
     }
     int seconds = timeoutSeconds();
     CibVersion version = CibVersion.of(request.cib());
-    request
-        .call
-        .admin()
-        .apply(
-            context -> ConvergenceWaiter.await(context.connection(), version, seconds),
-            ChangeOptions.DEFAULT);
+    request.apply(
+        context -> ConvergenceWaiter.await(context.connection(), version, seconds), DEFAULT);
   }
 
   private int timeoutSeconds() {
@@ -77,42 +77,32 @@ record Restart(Request request) {
       throw ExitStatus.UNSAFE.exception("Unmanaged resources cannot be restarted.");
     }
     if (node != null && active.size() > 1) {
-      try (Uninterruptible ignored =
-          new Uninterruptible(request.call.warningPrinter().warnings())) {
-        restartOn(resource, node);
-      }
+      request.apply(Change.uninterruptible(context -> restartOn(context, resource, node)), DEFAULT);
     } else {
-      ChangeOptions options = ChangeOptions.DEFAULT.withForce(true).awaiting(timeoutSeconds());
-      request
-          .call
-          .admin()
-          .apply(
-              ResourceChanges.restart(Request.configuredId(named), null),
-              options,
-              request.call.warningPrinter());
+      Change restart = ResourceChanges.restart(Request.configuredId(named), null);
+      request.apply(restart, DEFAULT.withForce(true).awaiting(timeoutSeconds()));
     }
     request.inform("Restarted %s", request.options.resource);
   }
 
   /** Restarts one instance with a temporary ban. */
-  private void restartOn(Resource resource, Node node) {
+  private void restartOn(ChangeContext context, Resource resource, Node node) throws EditException {
     String id = PlacementEdit.banId(resource.id, node.name);
     if (request.locations().stream().anyMatch(each -> each.id().equals(id))) {
       throw ExitStatus.EXISTS.exception(
           "Cannot restart %s on %s while '%s' exists", resource.id, node.name, id);
     }
     String subject = resource.id + " on " + node.name;
-    request.edit(
-        context -> context.restartStep(RESTART_STOP, subject),
-        configuration ->
-            new PlacementEdit(configuration).writeBan(resource.id, MoveTarget.on(node.name)));
+    Consumer<Element> ban =
+        config -> new PlacementEdit(config).writeBan(resource.id, MoveTarget.on(node.name));
+    Consumer<Element> clear =
+        config -> new PlacementEdit(config).deleteWhere(each -> each.id().equals(id));
+    context.editAsStep(Request.asEdit(List.of(ban), context.restartStep(RESTART_STOP, subject)));
     try {
       awaitActive(resource, node, false);
     } finally {
-      request.edit(
-          context -> context.restartStep(RESTART_START, subject),
-          configuration ->
-              new PlacementEdit(configuration).deleteWhere(each -> each.id().equals(id)));
+      context.editAsStep(
+          Request.asEdit(List.of(clear), context.restartStep(RESTART_START, subject)));
     }
     awaitActive(resource, node, true);
   }
