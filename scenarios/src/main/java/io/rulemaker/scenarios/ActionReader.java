@@ -165,9 +165,9 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("connectivity-lost", connectivity(true));
     words.put("connectivity-restored", connectivity(false));
     words.put("clock-step", as(ClockStep.class, ActionReader::stepClocks));
-    words.put("host-frozen", nodes(n -> new Freeze(n, true, true)));
-    words.put("service-frozen", nodes(n -> new Freeze(n, false, true)));
-    words.put("thawed", nodes(n -> new Freeze(n, true, false)));
+    words.put("host-frozen", nodes(n -> new Freeze(n, /* host= */ true, /* frozen= */ true)));
+    words.put("service-frozen", nodes(n -> new Freeze(n, /* host= */ false, /* frozen= */ true)));
+    words.put("thawed", nodes(n -> new Freeze(n, /* host= */ true, /* frozen= */ false)));
     words.put("fencing-fails", nodes(n -> new BreakFencing(n, true)));
     words.put("fencing-works", nodes(n -> new BreakFencing(n, false)));
 

@@ -93,12 +93,12 @@ class WireFormatTest {
       new MemberMessage.VoteResponse(
           129,
           "web2#1",
-          true,
-          false,
+          /* allMembersSeen= */ true,
+          /* leaving= */ false,
           new ConfigurationVersion(0, 65, 7, 0),
           65,
           12,
-          true,
+          /* recovering= */ true,
           1_767_225_599_700L);
 
   private final WireFormat wire = new WireFormat();
@@ -217,14 +217,14 @@ class WireFormatTest {
             129,
             1_767_225_600_000L,
             List.of("web1", "web2"),
-            true,
-            false,
+            /* quorate= */ true,
+            /* allMembersSeen= */ false,
             new ConfigurationVersion(0, 129, 7, 3),
             41,
             List.of("web3"),
             List.of("web2"),
             1_000,
-            false,
+            /* watchdogsReleased= */ false,
             Map.of("web2#1", 1_767_225_599_700L)),
         new MemberMessage.HeartbeatResponse(
             129,
@@ -232,8 +232,8 @@ class WireFormatTest {
             "web2#1",
             14_000,
             "site.drl:3: unknown fact",
-            true,
-            false,
+            /* recovering= */ true,
+            /* migrationTarget= */ false,
             1_767_225_600_002L),
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
@@ -243,7 +243,8 @@ class WireFormatTest {
         new MemberMessage.Resync(129),
         new MemberMessage.RegisterExecutor(
             129, "box1#1", true, 7, List.of(), List.of("web"), HOLDS),
-        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", false, true),
+        new MemberMessage.RegisterExecutorResponse(
+            129, "box1#1", 4, "stop", /* storageFencing= */ false, /* probed= */ true),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
         new MemberMessage.ForwardResponse(5, new Reply.Done("web3 is confirmed down")),
         new MemberMessage.Report(
@@ -302,7 +303,12 @@ class WireFormatTest {
                   1,
                   1000,
                   2400,
-                  new QuorumCounter.Settings(Set.of("web1"), false, false, true, null)),
+                  new QuorumCounter.Settings(
+                      Set.of("web1"),
+                      /* twoNode= */ false,
+                      /* waitForAll= */ false,
+                      /* autoTieBreaker= */ true,
+                      null)),
               3,
               1,
               List.of("off"),

@@ -68,7 +68,7 @@ public record AgentMetadata(
       boolean automatic) {
     /** Creates an action of a resource agent. */
     public Operation(String name, String role, String timeout, String interval) {
-      this(name, role, timeout, interval, false, false);
+      this(name, role, timeout, interval, /* onTarget= */ false, /* automatic= */ false);
     }
   }
 

@@ -60,16 +60,37 @@ class ChangedRulesTest {
       String history) {
     ClusterParts(
         String options, String resources, String constraints, String attributes, String history) {
-      this(true, false, options, resources, constraints, attributes, history);
+      this(
+          /* quorate= */ true,
+          /* lost= */ false,
+          options,
+          resources,
+          constraints,
+          attributes,
+          history);
     }
 
     ClusterParts withoutQuorum() {
-      return new ClusterParts(false, false, options, resources, constraints, attributes, history);
+      return new ClusterParts(
+          /* quorate= */ false,
+          /* lost= */ false,
+          options,
+          resources,
+          constraints,
+          attributes,
+          history);
     }
 
     /** Returns a copy in which n2 has failed and fencing is enabled. */
     ClusterParts withN2Lost() {
-      return new ClusterParts(true, true, options, resources, constraints, attributes, history);
+      return new ClusterParts(
+          /* quorate= */ true,
+          /* lost= */ true,
+          options,
+          resources,
+          constraints,
+          attributes,
+          history);
     }
 
     String cib() {

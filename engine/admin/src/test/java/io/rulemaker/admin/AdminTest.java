@@ -107,7 +107,9 @@ class AdminTest {
     ChangeResult result =
         new Admin(busy, Caller.local())
             .apply(
-                ResourceChanges.restart("web", null), new ChangeOptions(true, false, false, 1, 0));
+                ResourceChanges.restart("web", null),
+                new ChangeOptions(
+                    /* dryRun= */ true, /* force= */ false, /* await= */ false, 1, 0));
 
     assertTrue(result.dryRun());
   }
@@ -199,7 +201,8 @@ class AdminTest {
 
   @Test
   void rejectsUndoDelayForChangeThatCannotBeReverted() {
-    ChangeOptions temporary = new ChangeOptions(false, false, false, 0, 60_000);
+    ChangeOptions temporary =
+        new ChangeOptions(/* dryRun= */ false, /* force= */ false, /* await= */ false, 0, 60_000);
     for (Change change :
         List.of(
             NodeChanges.standby(List.of("n1"), true),

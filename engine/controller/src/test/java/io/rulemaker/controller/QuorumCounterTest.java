@@ -20,7 +20,14 @@ class QuorumCounterTest {
 
   @Test
   void requiresMajority() {
-    QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
+    QuorumCounter votes =
+        counter(
+            new Settings(
+                FOUR,
+                /* twoNode= */ false,
+                /* waitForAll= */ false,
+                /* autoTieBreaker= */ false,
+                null));
     assertTrue(count(votes, List.of("a", "b", "c")));
     assertFalse(count(votes, List.of("a", "b")));
     assertFalse(count(votes, List.of("a", "b", "stranger")));
@@ -28,7 +35,14 @@ class QuorumCounterTest {
 
   @Test
   void grantsQuorumToSingleMemberOfTwoNodeClusterOnceBothWereSeen() {
-    QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
+    QuorumCounter votes =
+        counter(
+            new Settings(
+                Set.of("a", "b"),
+                /* twoNode= */ true,
+                /* waitForAll= */ false,
+                /* autoTieBreaker= */ false,
+                null));
     assertFalse(count(votes, List.of("a")), "one member has no quorum after a cold start");
     assertTrue(count(votes, List.of("a", "b")));
     assertTrue(count(votes, List.of("b")));
@@ -48,10 +62,24 @@ class QuorumCounterTest {
 
   @Test
   void grantsQuorumToHalfThatIncludesTieBreaker() {
-    QuorumCounter votes = counter(new Settings(FOUR, false, false, true, null));
+    QuorumCounter votes =
+        counter(
+            new Settings(
+                FOUR,
+                /* twoNode= */ false,
+                /* waitForAll= */ false,
+                /* autoTieBreaker= */ true,
+                null));
     assertTrue(count(votes, List.of("a", "d")));
     assertFalse(count(votes, List.of("c", "d")));
-    QuorumCounter named = counter(new Settings(FOUR, false, false, true, "c"));
+    QuorumCounter named =
+        counter(
+            new Settings(
+                FOUR,
+                /* twoNode= */ false,
+                /* waitForAll= */ false,
+                /* autoTieBreaker= */ true,
+                "c"));
     assertTrue(count(named, List.of("c", "d")));
   }
 

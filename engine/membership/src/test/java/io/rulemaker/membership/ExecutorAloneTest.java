@@ -153,7 +153,8 @@ class ExecutorAloneTest {
   void ignoresProbeConfirmationMeantForAnotherServiceInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
     x.receive(
-        new MemberMessage.RegisterExecutorResponse(LoneExecutor.TERM, "x#0", 0, null, false, true));
+        new MemberMessage.RegisterExecutorResponse(
+            LoneExecutor.TERM, "x#0", 0, null, /* storageFencing= */ false, /* probed= */ true));
     x.isolate();
     x.requestShutdown();
     assertFalse(x.left.clean(), x.left.reason());
@@ -226,7 +227,12 @@ class ExecutorAloneTest {
     x.sent.clear();
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false));
+            LoneExecutor.TERM + 64,
+            x.instance(),
+            0,
+            "ignore",
+            /* storageFencing= */ false,
+            /* probed= */ false));
     Command command = new Command.SubmitEvent(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()

@@ -56,7 +56,7 @@ final class LoneExecutor {
     acceptLeader(TERM);
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            TERM, INSTANCE, 0, noQuorumPolicy, false, false));
+            TERM, INSTANCE, 0, noQuorumPolicy, /* storageFencing= */ false, /* probed= */ false));
   }
 
   /** Delivers a view and heartbeats from the leader in the given term. */
@@ -76,14 +76,14 @@ final class LoneExecutor {
             term,
             0,
             List.of("a"),
-            true,
-            true,
+            /* quorate= */ true,
+            /* allMembersSeen= */ true,
             new ConfigurationVersion(0, 0, 0, 0),
             0,
             List.of(),
             List.of(),
             1_000,
-            false,
+            /* watchdogsReleased= */ false,
             Map.of()));
   }
 
@@ -93,7 +93,9 @@ final class LoneExecutor {
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    receive(new MemberMessage.RegisterExecutorResponse(TERM, INSTANCE, 0, null, false, true));
+    receive(
+        new MemberMessage.RegisterExecutorResponse(
+            TERM, INSTANCE, 0, null, /* storageFencing= */ false, /* probed= */ true));
     return this;
   }
 

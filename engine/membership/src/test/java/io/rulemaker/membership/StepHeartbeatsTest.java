@@ -19,14 +19,14 @@ class StepHeartbeatsTest {
         term,
         1_000,
         List.of("a", "b"),
-        true,
-        true,
+        /* quorate= */ true,
+        /* allMembersSeen= */ true,
         new ConfigurationVersion(0, term, 1, 0),
         7,
         List.of("d"),
         List.of(),
         1_000,
-        true,
+        /* watchdogsReleased= */ true,
         Map.of("b-1", 900L));
   }
 
@@ -72,14 +72,14 @@ class StepHeartbeatsTest {
             64,
             1_100,
             List.of("a", "b", "c"),
-            true,
-            true,
+            /* quorate= */ true,
+            /* allMembersSeen= */ true,
             new ConfigurationVersion(0, 64, 1, 0),
             7,
             List.of(),
             List.of(),
             1_000,
-            false,
+            /* watchdogsReleased= */ false,
             Map.of());
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);

@@ -86,14 +86,14 @@ class InvariantTest {
                 term,
                 0,
                 List.of("a", "b", "c"),
-                true,
-                true,
+                /* quorate= */ true,
+                /* allMembersSeen= */ true,
                 version,
                 0,
                 List.of(),
                 List.of(),
                 ScriptedCluster.LEASE_MS,
-                false,
+                /* watchdogsReleased= */ false,
                 Map.of())));
     cluster.run(ScriptedCluster.LEASE_MS / 10);
 

@@ -83,14 +83,14 @@ class MissedMessagesTest {
         term,
         cluster.nowMs(),
         List.of(followers),
-        true,
-        true,
+        /* quorate= */ true,
+        /* allMembersSeen= */ true,
         version,
         0,
         List.of(),
         List.of(),
         1_000,
-        false,
+        /* watchdogsReleased= */ false,
         Map.of());
   }
 

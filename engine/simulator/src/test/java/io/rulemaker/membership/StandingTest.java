@@ -69,7 +69,18 @@ class StandingTest {
     b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =
         new MemberMessage.Heartbeat(
-            64, 0, NODES, true, true, VERSION, 0, List.of(), List.of(), 1_000, false, respondedMs);
+            64,
+            0,
+            NODES,
+            /* quorate= */ true,
+            /* allMembersSeen= */ true,
+            VERSION,
+            0,
+            List.of(),
+            List.of(),
+            1_000,
+            /* watchdogsReleased= */ false,
+            respondedMs);
 
     b.step(new MessageReceived("a", heartbeat), arrivalMs);
     return b;

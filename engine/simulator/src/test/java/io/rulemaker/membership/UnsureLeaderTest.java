@@ -74,7 +74,14 @@ class UnsureLeaderTest {
         new MemberInput.MessageReceived(
             "b",
             new MemberMessage.HeartbeatResponse(
-                term, cluster.nowMs(), "b#2", 0, null, false, false, 0)));
+                term,
+                cluster.nowMs(),
+                "b#2",
+                0,
+                null,
+                /* recovering= */ false,
+                /* migrationTarget= */ false,
+                0)));
     leader.step(
         new MemberInput.LocalEvent(
             // Putting a in standby would move db.

@@ -23,7 +23,14 @@ class VoterChangesTest {
     long window = downscale ? 0 : WINDOW_MS;
     ScriptedCluster cluster =
         new ScriptedCluster(
-            new Settings(votes, false, false, breaker, null, window, downscale),
+            new Settings(
+                votes,
+                /* twoNode= */ false,
+                /* waitForAll= */ false,
+                breaker,
+                null,
+                window,
+                downscale),
             ScriptedCluster.cib(false));
     cluster.startAll();
     cluster.settle();
@@ -40,7 +47,8 @@ class VoterChangesTest {
 
   @Test
   void keepsQuorumWhileMembersFailOneAtATime() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d");
+    ScriptedCluster cluster =
+        cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c", "d");
     for (String lost : List.of("d", "c")) {
       cluster.machine(lost).powerOff();
       cluster.run(WINDOW_MS + 2_000);
@@ -54,7 +62,7 @@ class VoterChangesTest {
 
   @Test
   void keepsQuorumOnLastMemberWithTieBreaker() {
-    ScriptedCluster cluster = cluster(true, false, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ true, /* downscale= */ false, "a", "b", "c");
     for (String lost : List.of("c", "b")) {
       cluster.machine(lost).powerOff();
       cluster.run(WINDOW_MS + 2_000);
@@ -65,7 +73,8 @@ class VoterChangesTest {
 
   @Test
   void keepsExpectedVotesUntilLastManStandingWindowHasPassed() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d");
+    ScriptedCluster cluster =
+        cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c", "d");
     cluster.machine("d").powerOff();
     cluster.run(WINDOW_MS / 2);
     cluster.machine("c").powerOff();
@@ -75,7 +84,7 @@ class VoterChangesTest {
 
   @Test
   void restoresVoteOfRejoiningMember() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.run(WINDOW_MS + 2_000);
     assertEquals("a b", voters(cluster, "a"));
@@ -89,7 +98,7 @@ class VoterChangesTest {
 
   @Test
   void describesSecondStepOfVoterChangeAsItsCompletion() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.run(WINDOW_MS + 2_000);
     assertEquals(
@@ -98,7 +107,8 @@ class VoterChangesTest {
 
   @Test
   void keepsSingleQuoratePartitionWhenSomeMembersMissVoterChange() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
+    ScriptedCluster cluster =
+        cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c", "d", "e");
     cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
     assertEquals("a b c", voters(cluster, "a"));
@@ -113,7 +123,8 @@ class VoterChangesTest {
 
   @Test
   void rebootedMemberRemembersVoterChange() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
+    ScriptedCluster cluster =
+        cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c", "d", "e");
     cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
     cluster.machine("c").powerOff();
@@ -129,7 +140,7 @@ class VoterChangesTest {
 
   @Test
   void lowersExpectedVotesOnGracefulLeaveWithAllowDownscale() {
-    ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ true, "a", "b", "c");
     for (String leaver : List.of("c", "b")) {
       ScriptedCluster.Machine machine = cluster.machine(leaver);
       machine.answer(new Command.SubmitEvent(new Event.ShutdownRequested(leaver)));
@@ -146,7 +157,7 @@ class VoterChangesTest {
    */
   @Test
   void allowsShutdownEvenIfVoterChangeCannotBeCommitted() {
-    ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ true, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.settle();
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -163,7 +174,7 @@ class VoterChangesTest {
    */
   @Test
   void abandonsVoterChangeThatCanNoLongerCommit() {
-    ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.until(() -> cluster.machine("a").state().members().size() == 2);
     cluster.machine("b").diskWorks(false);

@@ -86,7 +86,7 @@ class WitnessTest {
       assertEquals(
           Voting.WitnessVerdict.WOULD_GRANT, cluster.machine(node).state().voting().witness());
     }
-    cluster.virtual.witness().cut("b", false, false);
+    cluster.virtual.witness().cut("b", /* receives= */ false, /* answers= */ false);
     cluster.run(20_000);
     assertEquals(Voting.WitnessVerdict.UNKNOWN, cluster.machine("b").state().voting().witness());
   }
@@ -101,7 +101,7 @@ class WitnessTest {
       assertFalse(isQuorate(cluster, "b"), cluster.describe());
     }
     assertTrue(isQuorate(cluster, "a"));
-    cluster.virtual.witness().cut("a", false, true);
+    cluster.virtual.witness().cut("a", /* receives= */ false, /* answers= */ true);
     cluster.run(12_000);
     assertFalse(isQuorate(cluster, "a"));
     assertTrue(isQuorate(cluster, "b"), "the vote has passed to b: " + cluster.describe());

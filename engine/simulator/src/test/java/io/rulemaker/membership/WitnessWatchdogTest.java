@@ -20,7 +20,7 @@ class WitnessWatchdogTest {
     ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness(active));
 
     cluster.partition(List.of(active), List.of(survivor));
-    cluster.virtual.witness().cut(active, false, false);
+    cluster.virtual.witness().cut(active, /* receives= */ false, /* answers= */ false);
     cluster.run(11_000);
 
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());

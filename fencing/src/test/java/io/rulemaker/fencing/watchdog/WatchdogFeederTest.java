@@ -61,18 +61,18 @@ class WatchdogFeederTest {
     WatchdogFeeder feeder = newProcess();
 
     assertEquals("", tick(feeder, Standing.ALONE));
-    feeder.stop(false, false);
+    feeder.stop(/* clean= */ false, /* released= */ false);
 
     assertEquals("", written());
   }
 
   @Test
   void disarmsDeviceOnUncleanExitOnlyIfNoResourcesRun() throws IOException {
-    joined().stop(false, false);
+    joined().stop(/* clean= */ false, /* released= */ false);
     assertEquals(FED, written(), "closed without being disarmed");
 
     idle = true;
-    joined().stop(false, false);
+    joined().stop(/* clean= */ false, /* released= */ false);
     assertEquals(DISARMED, written());
   }
 

@@ -64,7 +64,9 @@ record ConditionChecker(
 
   /** Checks the conditions of a rule or query, and those that it inherits. */
   static void check(RuleAnalysis rule, RuleDescr descriptor) {
-    ConditionChecker checker = new ConditionChecker(rule, rule.scope, true, false, new HashSet<>());
+    ConditionChecker checker =
+        new ConditionChecker(
+            rule, rule.scope, /* required= */ true, /* negated= */ false, new HashSet<>());
     lineage(rule.names, descriptor).forEach(checker::checkBody);
   }
 

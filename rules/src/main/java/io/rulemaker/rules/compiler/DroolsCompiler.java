@@ -74,7 +74,7 @@ public final class DroolsCompiler implements PolicyCompiler {
     Map<String, String> names = new LinkedHashMap<>();
     summary.enabledRules().forEach(rule -> names.put(DrlAdapter.escape(rule.name()), rule.name()));
     if (names.isEmpty()) {
-      return new Program(packageName, false, true, Map.of());
+      return new Program(packageName, /* hasDates= */ false, /* incremental= */ true, Map.of());
     }
     PackageDescr policy = parsed.descriptor();
     boolean incremental = policy.getRules().stream().noneMatch(DroolsCompiler::isStateful);

@@ -11,16 +11,16 @@ package io.rulemaker.rules.observe;
 public record LossResponse(boolean resourceFails, boolean revocable) {
   /** Returns the conclusion to fence the node. */
   public static LossResponse fence() {
-    return new LossResponse(false, false);
+    return new LossResponse(/* resourceFails= */ false, /* revocable= */ false);
   }
 
   /** Returns the conclusion to fence the node unless another node re-establishes its connection. */
   public static LossResponse fenceUnlessReconnected() {
-    return new LossResponse(false, true);
+    return new LossResponse(/* resourceFails= */ false, /* revocable= */ true);
   }
 
   /** Returns the conclusion to fence the node and treat the resource as failed. */
   public static LossResponse fenceAndFail() {
-    return new LossResponse(true, false);
+    return new LossResponse(/* resourceFails= */ true, /* revocable= */ false);
   }
 }

@@ -9,16 +9,16 @@ package io.rulemaker.rules.observe;
 public record Management(boolean managed, boolean maintenance) {
   /** Returns the state in which the cluster starts and stops the resource. */
   public static Management byCluster() {
-    return new Management(true, false);
+    return new Management(/* managed= */ true, /* maintenance= */ false);
   }
 
   /** Returns the unmanaged state, in which operators start and stop the resource. */
   public static Management byUser() {
-    return new Management(false, false);
+    return new Management(/* managed= */ false, /* maintenance= */ false);
   }
 
   /** Returns the state in which the resource is unmanaged because it is in maintenance. */
   public static Management inMaintenance() {
-    return new Management(false, true);
+    return new Management(/* managed= */ false, /* maintenance= */ true);
   }
 }

@@ -125,10 +125,19 @@ class PolicySummaryTest {
     assertEquals(
         List.of(
             new Conclusion(
-                "OnFailDemand", 3, Map.of("operation", "stop", "onFail", "ignore"), false, true),
-            new Conclusion("QuorumDemand", 4, Map.of(), true, true),
-            new Conclusion("QuorumDemand", 5, Map.of("policy", "stop"), false, true),
-            new Conclusion("QuorumDemand", 5, Map.of(), true, true)),
+                "OnFailDemand",
+                3,
+                Map.of("operation", "stop", "onFail", "ignore"),
+                /* computed= */ false,
+                /* logical= */ true),
+            new Conclusion("QuorumDemand", 4, Map.of(), /* computed= */ true, /* logical= */ true),
+            new Conclusion(
+                "QuorumDemand",
+                5,
+                Map.of("policy", "stop"),
+                /* computed= */ false,
+                /* logical= */ true),
+            new Conclusion("QuorumDemand", 5, Map.of(), /* computed= */ true, /* logical= */ true)),
         rule.conclusions());
     assertTrue(rule.endangersData());
     assertEquals(Map.of("FailCount.node", Set.of("a", "b")), rule.selects());

@@ -25,8 +25,8 @@ class ColocationPolicyTest extends PolicyTest {
 
   @Test
   void usesConfiguredInfluence() {
-    given(constraint(5, true, false)).derives(preference(5, true));
-    given(constraint(5, false, true)).derives(preference(5, false));
+    given(constraint(5, /* stated= */ true, /* critical= */ false)).derives(preference(5, true));
+    given(constraint(5, /* stated= */ false, /* critical= */ true)).derives(preference(5, false));
   }
 
   @Test

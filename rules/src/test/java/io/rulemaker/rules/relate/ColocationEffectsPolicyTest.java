@@ -25,17 +25,22 @@ class ColocationEffectsPolicyTest extends PolicyTest {
 
   @Test
   void makesOnlyInfiniteScoresMandatory() {
-    given(colocation(true, true, ANY, ANY)).derives(new MandatoryColocation());
-    given(colocation(false, true, ANY, ANY)).derives(new MandatoryColocation());
-    given(colocation(true, false, ANY, ANY)).derivesNo(MandatoryColocation.class);
+    given(colocation(/* together= */ true, /* infinite= */ true, ANY, ANY))
+        .derives(new MandatoryColocation());
+    given(colocation(/* together= */ false, /* infinite= */ true, ANY, ANY))
+        .derives(new MandatoryColocation());
+    given(colocation(/* together= */ true, /* infinite= */ false, ANY, ANY))
+        .derivesNo(MandatoryColocation.class);
   }
 
   @Test
   void limitsColocationToRolesOtherThanStarted() {
-    given(colocation(true, true, UNPROMOTED, PROMOTED))
+    given(colocation(/* together= */ true, /* infinite= */ true, UNPROMOTED, PROMOTED))
         .derives(new DependentRole(UNPROMOTED), new PrimaryRole(PROMOTED));
-    given(colocation(true, true, STARTED, ANY)).derivesNo(DependentRole.class, PrimaryRole.class);
-    given(colocation(true, true, ANY, STARTED)).derivesNo(DependentRole.class, PrimaryRole.class);
+    given(colocation(/* together= */ true, /* infinite= */ true, STARTED, ANY))
+        .derivesNo(DependentRole.class, PrimaryRole.class);
+    given(colocation(/* together= */ true, /* infinite= */ true, ANY, STARTED))
+        .derivesNo(DependentRole.class, PrimaryRole.class);
   }
 
   @Test

@@ -141,7 +141,7 @@ public final class Replay {
     Scenario.Quorum rule =
         scenario.quorum() != null
             ? scenario.quorum()
-            : new Scenario.Quorum(two, false, false, null);
+            : new Scenario.Quorum(two, /* waitForAll= */ false, /* autoTieBreaker= */ false, null);
     return new QuorumCounter.Settings(
         nodes, rule.twoNode(), rule.waitForAll(), rule.autoTieBreaker(), rule.tieBreaker());
   }

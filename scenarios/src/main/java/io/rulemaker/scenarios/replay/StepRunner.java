@@ -242,7 +242,7 @@ record StepRunner(
         continue; // It is frozen already, and stays so until it is thawed.
       } else {
         machine.freeze(true, action.type() == DisturbanceType.PAUSE);
-        end = () -> machine.freeze(false, true);
+        end = () -> machine.freeze(/* stopped= */ false, /* host= */ true);
       }
       cluster.virtual().time().after(action.forMs(), end);
     }

@@ -81,12 +81,13 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
     List<String> scores = new ArrayList<>();
     StringBuilder graph = new StringBuilder();
     SimulationPrinter.Options options =
-        new SimulationPrinter.Options(false, false, false, Set.of());
+        new SimulationPrinter.Options(
+            /* quiet= */ false, /* scores= */ false, /* utilization= */ false, Set.of());
     SimulationPrinter printer =
         new SimulationPrinter(summary::add, summary::add, options) {
           @Override
           public ScoreListener scheduling() {
-            return new ScoreFormatter(true, false, scores::add);
+            return new ScoreFormatter(/* scores= */ true, /* utilization= */ false, scores::add);
           }
 
           @Override

@@ -30,7 +30,8 @@ final class LocalSchedulerRunner {
   static Decision decide(Element cib, List<String> lines) throws CibException {
     Element upgraded = cib.copy();
     SchemaUpgrade.upgrade(upgraded, notice -> {});
-    ScoreFormatter scores = new ScoreFormatter(true, false, lines::add);
+    ScoreFormatter scores =
+        new ScoreFormatter(/* scores= */ true, /* utilization= */ false, lines::add);
     long now = Long.parseLong(cib.get("execution-date"));
     return SCHEDULER.decide(SCHEDULER.observe(new ClusterSnapshot(upgraded, now)), scores);
   }

@@ -19,7 +19,8 @@ final class RandomCluster extends RandomPicker {
   /** A primitive for which an operation history may be generated. */
   record Primitive(String id, String type, boolean cloned, boolean unique, boolean migratable) {
     static Primitive plain(String id, String type) {
-      return new Primitive(id, type, false, false, false);
+      return new Primitive(
+          id, type, /* cloned= */ false, /* unique= */ false, /* migratable= */ false);
     }
 
     boolean promotable() {

@@ -22,8 +22,10 @@ final class RandomResources {
     if (kind < 45) {
       addPlainResource(number);
     } else if (kind < 65) {
-      addGroup(cib.resources, "grp" + number, false, false);
-      draft.named.add(new ResourceReference("grp" + number, "grp" + number, false, false));
+      addGroup(cib.resources, "grp" + number, /* cloned= */ false, /* promotable= */ false);
+      draft.named.add(
+          new ResourceReference(
+              "grp" + number, "grp" + number, /* cloned= */ false, /* promotable= */ false));
     } else {
       addClone(number, kind >= 82);
     }
@@ -63,8 +65,9 @@ final class RandomResources {
     if (draft.percent(10)) {
       cib.meta(connection, "target-role", "Stopped");
     }
-    draft.named.add(new ResourceReference(id, id, false, false));
-    draft.primitives.add(new Primitive(id, "remote", false, false, draft.percent(50)));
+    draft.named.add(new ResourceReference(id, id, /* cloned= */ false, /* promotable= */ false));
+    draft.primitives.add(
+        new Primitive(id, "remote", /* cloned= */ false, /* unique= */ false, draft.percent(50)));
     draft.remoteNodes.add(new RemoteNode(id, null));
   }
 
@@ -75,7 +78,9 @@ final class RandomResources {
     if (draft.percent(25)) {
       cib.meta(machine, "remote-allow-migrate", "false");
     }
-    draft.named.add(new ResourceReference("vm" + number, "vm" + number, false, false));
+    draft.named.add(
+        new ResourceReference(
+            "vm" + number, "vm" + number, /* cloned= */ false, /* promotable= */ false));
     draft.primitives.add(Primitive.plain("guest" + number, "remote"));
     draft.remoteNodes.add(new RemoteNode("guest" + number, "vm" + number));
   }
@@ -87,7 +92,7 @@ final class RandomResources {
     if (draft.percent(8)) {
       useTemplate(primitive);
     }
-    draft.named.add(new ResourceReference(id, id, false, false));
+    draft.named.add(new ResourceReference(id, id, /* cloned= */ false, /* promotable= */ false));
   }
 
   private void useTemplate(Element primitive) {
@@ -119,7 +124,8 @@ final class RandomResources {
       cib.meta(primitive, "allow-migrate", "true");
     }
     if (parent == cib.resources) {
-      draft.primitives.add(new Primitive(id, type, false, false, migratable));
+      draft.primitives.add(
+          new Primitive(id, type, /* cloned= */ false, /* unique= */ false, migratable));
     }
     return primitive;
   }
@@ -183,9 +189,11 @@ final class RandomResources {
       String member = id + "m" + i;
       String type = promotable ? "Stateful" : "Dummy";
       addPrimitive(group, member, type, false);
-      draft.primitives.add(new Primitive(member, type, cloned, false, false));
+      draft.primitives.add(
+          new Primitive(member, type, cloned, /* unique= */ false, /* migratable= */ false));
       if (!cloned && draft.percent(20)) {
-        draft.named.add(new ResourceReference(member, id, false, false));
+        draft.named.add(
+            new ResourceReference(member, id, /* cloned= */ false, /* promotable= */ false));
       }
     }
   }

@@ -11,8 +11,10 @@ import java.util.Locale;
  * @param bus the bus of every cluster; null for either
  */
 public record ClusterShape(boolean witness, boolean executors, Bus bus) {
-  static final ClusterShape ANY = new ClusterShape(false, false, null);
-  static final ClusterShape WITH_WITNESS = new ClusterShape(true, false, null);
+  static final ClusterShape ANY =
+      new ClusterShape(/* witness= */ false, /* executors= */ false, null);
+  static final ClusterShape WITH_WITNESS =
+      new ClusterShape(/* witness= */ true, /* executors= */ false, null);
 
   /** The transport whose behavior is simulated. */
   public enum Bus {

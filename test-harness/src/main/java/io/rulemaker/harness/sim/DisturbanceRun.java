@@ -223,7 +223,7 @@ public final class DisturbanceRun {
 
   private void cutWitness(SimulatedMachine member, boolean cut) {
     if (cluster.witness() != null && cut) {
-      cluster.witness().cut(member.name(), false, false);
+      cluster.witness().cut(member.name(), /* receives= */ false, /* answers= */ false);
     } else if (cluster.witness() != null) {
       cluster.witness().heal(member.name());
     }

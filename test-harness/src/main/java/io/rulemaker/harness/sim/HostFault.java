@@ -101,7 +101,7 @@ final class HostFault {
         // With watchdog fencing, pause only the service: freezing the whole host would also freeze
         // its software watchdog, which is a documented limitation.
         machine.freeze(true, kind == Kind.HOST_FROZEN && !cluster.hasWatchdogs());
-        repairs.add(() -> machine.freeze(false, true));
+        repairs.add(() -> machine.freeze(/* stopped= */ false, /* host= */ true));
       }
       case CRASH_LOOP -> {
         crashEvery(random.skewedLow(1_200, 20_000));
@@ -137,7 +137,7 @@ final class HostFault {
     cluster.network().isolate(machine.name());
     repairs.add(() -> cluster.network().reconnect(machine.name()));
     if (cluster.witness() != null) {
-      cluster.witness().cut(machine.name(), false, false);
+      cluster.witness().cut(machine.name(), /* receives= */ false, /* answers= */ false);
       repairs.add(() -> cluster.witness().heal(machine.name()));
     }
   }

@@ -51,7 +51,7 @@ final class NetworkFaults {
         later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }
       default -> {
-        witness.cut(machine.name(), false, false);
+        witness.cut(machine.name(), /* receives= */ false, /* answers= */ false);
         isolate(machine, random.skewedLow(200, 40_000));
         later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }

@@ -56,7 +56,7 @@ final class OperatorSession {
   static final ChangeOptions FORCED = ChangeOptions.DEFAULT.withForce(true);
 
   private static final ChangeOptions TENTATIVE =
-      new ChangeOptions(false, true, false, 600, 600_000);
+      new ChangeOptions(/* dryRun= */ false, /* force= */ true, /* await= */ false, 600, 600_000);
 
   /** How long an unanswered command may still take effect, in ms; longer than any pause. */
   private static final long COMMAND_LIFETIME_MS = 60_000;

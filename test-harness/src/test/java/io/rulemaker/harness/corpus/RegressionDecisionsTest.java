@@ -41,7 +41,8 @@ class RegressionDecisionsTest {
     StringBuilder text = new StringBuilder();
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);
     SimulationPrinter.Options options =
-        new SimulationPrinter.Options(false, false, false, Set.of());
+        new SimulationPrinter.Options(
+            /* quiet= */ false, /* scores= */ false, /* utilization= */ false, Set.of());
     new Simulation(
             SCHEDULER,
             request,

@@ -130,7 +130,8 @@ final class SimulatedTestbed implements Testbed {
     SimulatedMachine member = members(false).get(0);
     StatusView view = StatusView.of(member.state(), member.wallMs() / 1000);
     List<String> lines = new ArrayList<>();
-    new StatusText(view.state(), view.cluster(), Set.of(), false, false).write(lines::add);
+    new StatusText(view.state(), view.cluster(), Set.of(), /* notes= */ false, /* byNode= */ false)
+        .write(lines::add);
     return String.join("\n", lines);
   }
 

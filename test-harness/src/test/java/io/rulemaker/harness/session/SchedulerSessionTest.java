@@ -167,7 +167,9 @@ class SchedulerSessionTest {
   }
 
   private Decision decide(Cluster cluster, List<String> lines) {
-    Decision decision = scheduler.decide(cluster, new ScoreFormatter(true, true, lines::add));
+    Decision decision =
+        scheduler.decide(
+            cluster, new ScoreFormatter(/* scores= */ true, /* utilization= */ true, lines::add));
     lines.addAll(decision.summary().lines());
     lines.add(GraphXml.text(decision.graph()));
     return decision;

@@ -24,7 +24,12 @@ class SimulatedOperatorTest {
       new RandomChoices.None(new Timing(100, 20, 500, 1_000, 2_000));
   private final VirtualCluster cluster =
       new VirtualCluster(
-          new QuorumCounter.Settings(Set.copyOf(MEMBERS), true, false, false, null),
+          new QuorumCounter.Settings(
+              Set.copyOf(MEMBERS),
+              /* twoNode= */ true,
+              /* waitForAll= */ false,
+              /* autoTieBreaker= */ false,
+              null),
           PolicySet.builtIn(),
           SmallClusters.cib(1, MEMBERS, false),
           SimulationRun.START_MS,

@@ -68,7 +68,8 @@ class SimulationRunTest {
 
   @Test
   void reproductionCommandIncludesOptionsThatRestrictCluster() {
-    ClusterShape shape = new ClusterShape(true, true, ClusterShape.Bus.KAFKA);
+    ClusterShape shape =
+        new ClusterShape(/* witness= */ true, /* executors= */ true, ClusterShape.Bus.KAFKA);
     SimulationVerdict verdict = SimulationRun.run(1, shape, null);
 
     assertEquals("faults --witness --executors --bus kafka", verdict.arguments());

@@ -10,7 +10,9 @@ class SoakRunTest {
   @Test
   @Tag("long")
   void usageOfStableLeaderLevelsOffWithinOneYear() {
-    SimulationVerdict verdict = new SoakRun(new SoakRun.Options(1, 365, false, true), null).run();
+    SimulationVerdict verdict =
+        new SoakRun(new SoakRun.Options(1, 365, /* kafka= */ false, /* stableLeader= */ true), null)
+            .run();
 
     assertTrue(verdict.clean(), verdict.line());
     assertTrue(verdict.summary().startsWith("365 days, 365 rounds"), verdict.summary());

@@ -39,7 +39,8 @@ class KafkaRecordFuzzer {
     for (ProducerRecord<byte[], byte[]> genuine :
         List.of(
             writer.message("b", "b", new byte[1]).orElseThrow(),
-            writer.presence(new Presence("a", "a", 1, false, false, 0)))) {
+            writer.presence(
+                new Presence("a", "a", 1, /* leaving= */ false, /* executor= */ false, 0)))) {
       var headers = genuine.headers().toArray();
       int part = Math.floorMod(data[0], headers.length + 1);
       ConsumerRecord<byte[], byte[]> record =

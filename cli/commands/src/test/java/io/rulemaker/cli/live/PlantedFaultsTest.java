@@ -152,7 +152,14 @@ class PlantedFaultsTest extends LiveConnectionTest {
   void forecastUsesConfiguredVoteWeights() throws Exception {
     begin("");
     QuorumCounter.Settings weighted =
-        new QuorumCounter.Settings(Map.of("n2", 3), false, false, false, null, 0, false);
+        new QuorumCounter.Settings(
+            Map.of("n2", 3),
+            /* twoNode= */ false,
+            /* waitForAll= */ false,
+            /* autoTieBreaker= */ false,
+            null,
+            0,
+            /* allowDownscale= */ false);
     cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, weighted));
     assertEquals("[\"web\"]", forecast("node n2 loses power").path("stopped").toString());
   }

@@ -36,7 +36,12 @@ final class SurvivingVotes {
     Set<String> names = members.stream().map(node -> node.name).collect(Collectors.toSet());
     QuorumCounter.Settings used =
         settings == null
-            ? new QuorumCounter.Settings(Set.of(), names.size() == 2, false, false, null)
+            ? new QuorumCounter.Settings(
+                Set.of(),
+                names.size() == 2,
+                /* waitForAll= */ false,
+                /* autoTieBreaker= */ false,
+                null)
             : settings;
     this.counter = new QuorumCounter(cluster.policies, used);
     Set<String> voters = new TreeSet<>(Voters.of(cluster.cib, names).members());

@@ -20,6 +20,6 @@ public record ClusterView(long number, List<String> members, boolean brokered, b
 
   /** Creates a view for nodes that are connected directly. */
   public ClusterView(long number, List<String> members) {
-    this(number, members, false, false);
+    this(number, members, /* brokered= */ false, /* cutOff= */ false);
   }
 }

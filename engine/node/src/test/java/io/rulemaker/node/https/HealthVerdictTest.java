@@ -125,7 +125,8 @@ class HealthVerdictTest {
   private List<String> assertHealth(boolean healthy) throws IOException {
     StatusView view = StatusView.of((Reply.State) cluster.ask(new Command.Query()));
     List<String> lines = new ArrayList<>();
-    new StatusText(view.state(), view.cluster(), Set.of(), false, false).write(lines::add);
+    new StatusText(view.state(), view.cluster(), Set.of(), /* notes= */ false, /* byNode= */ false)
+        .write(lines::add);
     String metrics = new String(new Metrics(view, 0, List.of()).text(), StandardCharsets.UTF_8);
     assertEquals(healthy, lines.toString().contains("Healthy"), lines::toString);
     assertEquals(healthy, view.summary().healthy());

@@ -41,7 +41,8 @@ class PossibleHolderReportTest {
   @Test
   void statusNamesHolderAndRemedy() {
     StringJoiner text = new StringJoiner("\n");
-    new StatusText(view.state(), view.cluster(), Set.of(), false, false).write(text::add);
+    new StatusText(view.state(), view.cluster(), Set.of(), /* notes= */ false, /* byNode= */ false)
+        .write(text::add);
     assertHasLine(text.toString(), ".*n3 shut down without stopping db.*" + REMEDY + ".*");
     assertHasLine(text.toString(), ".* db\\s.*UNKNOWN.*");
     assertHasLine(text.toString(), ".* vip\\s.*Stopped.*");

@@ -40,14 +40,14 @@ class MemberLoopTest {
         64,
         0,
         List.of(followers),
-        true,
-        true,
+        /* quorate= */ true,
+        /* allMembersSeen= */ true,
         new ConfigurationVersion(0, 64, 1, 0),
         7,
         List.of(),
         List.of(),
         1_000,
-        true,
+        /* watchdogsReleased= */ true,
         Map.of());
   }
 

@@ -9,6 +9,6 @@ package io.rulemaker.scheduler.model;
 public record Ticket(String id, boolean granted, boolean standby) {
   /** Creates a ticket with no recorded state. */
   public Ticket(String id) {
-    this(id, false, false);
+    this(id, /* granted= */ false, /* standby= */ false);
   }
 }

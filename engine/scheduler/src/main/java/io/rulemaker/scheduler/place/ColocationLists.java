@@ -77,8 +77,8 @@ public final class ColocationLists {
             Role.UNKNOWN,
             Role.UNKNOWN,
             influence,
-            false,
-            false,
+            /* explicit= */ false,
+            /* interleaved= */ false,
             List.of(rules)));
   }
 

@@ -64,17 +64,21 @@ class GraphTextTest {
         "A_start_0 node1" -> "B_start_0 node2" [ style = bold]
         }
         """,
-        DotWriter.write(decided().decision().cluster(), false, false));
+        DotWriter.write(
+            decided().decision().cluster(), /* allActions= */ false, /* verbose= */ false));
   }
 
   @Test
   void drawsBlockedActionsInRed() {
     Decided blocked =
         Decided.of(primitive("A", "target-role", "Stopped") + primitive("B"), A_THEN_B, "-A", "-B");
-    String dot = DotWriter.write(blocked.decision().cluster(), false, false);
+    String dot =
+        DotWriter.write(
+            blocked.decision().cluster(), /* allActions= */ false, /* verbose= */ false);
     assertTrue(dot.contains("[ style=dashed color=\"red\" fontcolor=\"black\"]"), dot);
     assertTrue(!dot.contains("A_start_0"), dot);
-    String all = DotWriter.write(blocked.decision().cluster(), true, true);
+    String all =
+        DotWriter.write(blocked.decision().cluster(), /* allActions= */ true, /* verbose= */ true);
     assertTrue(all.contains("A_start_0 <none> ("), all);
   }
 }

@@ -74,17 +74,17 @@ public final class RulemakerStack implements ClusterStack {
 
   /** Creates a stack whose members connect to each other directly. */
   public RulemakerStack() {
-    this(null, 0, false, false);
+    this(null, 0, /* watchdogs= */ false, /* witnessEnabled= */ false);
   }
 
   /** Returns a stack whose members connect directly and use only watchdog self-fencing. */
   public static RulemakerStack withWatchdogs() {
-    return new RulemakerStack(null, 0, true, false);
+    return new RulemakerStack(null, 0, /* watchdogs= */ true, /* witnessEnabled= */ false);
   }
 
   /** Like {@link #withWatchdogs}, but for two members and a witness that runs on the client. */
   public static RulemakerStack withWitness() {
-    return new RulemakerStack(null, 0, true, true);
+    return new RulemakerStack(null, 0, /* watchdogs= */ true, /* witnessEnabled= */ true);
   }
 
   /**
@@ -94,7 +94,7 @@ public final class RulemakerStack implements ClusterStack {
    * @param brokerCount the number of brokers, which is also the replication factor
    */
   public RulemakerStack(String brokerClassPath, int brokerCount) {
-    this(brokerClassPath, brokerCount, false, false);
+    this(brokerClassPath, brokerCount, /* watchdogs= */ false, /* witnessEnabled= */ false);
   }
 
   private RulemakerStack(
