@@ -25,7 +25,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <drools.version>10.2.0</drools.version>
-    <camel.version>4.22.0</camel.version>
+    <camel.version>4.22.3</camel.version>
     <kafka.version>4.4.0</kafka.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jackson.version>2.22.4</jackson.version>
