@@ -11,11 +11,12 @@ use_class_archive() {
     echo "$classpath"
     stat -L -c '%s %Y' "$java" "${jars[@]}" || stat -L -f '%z %m' "$java" "${jars[@]}"
   } 2> /dev/null | cksum) || return 0
-  # The installation does not create the offline archive, and it is often used without root.
-  if [[ $kind == offline && -d $state && ! -w $state && $EUID != 0 ]]; then
+  archive=$kind-${key// /-}.jsa
+  # A user who cannot add a missing archive to the installation keeps a private one.
+  if [[ ! -f $state/$archive && -d $state && ! -w $state && $EUID != 0 ]]; then
     state=${XDG_CACHE_HOME:-${HOME:-}/.cache}/rulemaker
   fi
-  archive=$state/$kind-${key// /-}.jsa
+  archive=$state/$archive
   if [ "$kind" = offline ]; then
     # The JVM does not archive signed classes, so use an unsigned copy of the Java compiler.
     archived_classpath=
@@ -25,7 +26,8 @@ use_class_archive() {
     done
     archived_classpath=${archived_classpath:1}
   fi
-  if [ ! -f "$archive" ] && [ ! -e "$archive.none" ]; then
+  if [[ ! -f $archive && ! -e $archive.none ]] \
+    && (umask go-w && mkdir -p "$state") 2> /dev/null && [ -w "$state" ]; then
     [ ! -t 2 ] || echo "rulemaker: creating a class archive on first use, to start faster" >&2
     create_class_archive > /dev/null 2>&1 < /dev/null || {
       [ $? != 130 ] || exit 130 # Ctrl-C
@@ -43,7 +45,7 @@ create_class_archive() (
   trap 'rm -f "$part"{,.jar,.loaded,.list}' EXIT
   umask go-w # The archive contains code, which root may run.
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
-  mkdir -p "$state" && rm -f "$state/$kind"-*.jsa{,-ecj} || return 1
+  rm -f "$state/$kind"-*.jsa{,-ecj} || return 1
   if [ -n "$ecj" ]; then
     install -m 644 "$ecj" "$part.jar" || return 1
     warm_up+=(--offline --unsign "$part.jar")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +81,26 @@ class LauncherTest {
 
     assertNotEquals(first, shell("./rulemaker verify"));
     assertEquals(1, shell("ls .rulemaker").output().lines().count());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cache, 1", ".rulemaker, 0"})
+  void createsClassArchiveAtMostOnceInReadOnlyCheckout(String cache, int expected)
+      throws IOException {
+    Launchers.checkOut(home, "echo \"$@\" >> calls\n" + ARCHIVING_JVM);
+    String script =
+        """
+        chmod -R a+rwX .. && chmod a+x runtime/bin/java && mkdir -m 555 .rulemaker
+        [ $EUID != 0 ] || as_user='setpriv --reuid=65534 --regid=65534 --clear-groups'
+        $as_user test -x "$PWD/rulemaker" || exit 77
+        for run in 1 2; do XDG_CACHE_HOME=%s $as_user ./rulemaker verify > /dev/null; done
+        grep -c Xshare:dump calls
+        """;
+
+    ChildCommand result = shell(script.formatted(cache));
+
+    assumeTrue(result.exitCode() != 77, "an unprivileged user cannot run the launcher");
+    assertEquals(expected + "\n", result.output());
   }
 
   @ParameterizedTest
