@@ -85,9 +85,11 @@ public final class IncidentCommand extends ClusterQueryCommand {
               description = "Directory to write (default: incident-ID).")
           Path out) {
     session.output.rejectXml();
-    String found = find(session, id).id();
+    Incident incident = find(session, id);
+    String found = incident.id();
     Path directory = out == null ? Path.of("incident-" + found.replace(":", "")) : out;
     NewFiles.write(session.output, directory, session.admin().history().export(found).files());
+    session.output.progress("Exported incident " + found + ": " + incident.summary());
     session.output.progress("Replay it with: " + Program.NAME + " replay " + directory);
   }
 

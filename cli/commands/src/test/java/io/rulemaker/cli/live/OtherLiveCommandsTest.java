@@ -1,5 +1,9 @@
 package io.rulemaker.cli.live;
 
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -325,6 +329,12 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
   void completionScriptIncludesSubcommands() {
     String script = ok("completion");
     assertTrue(script.contains("rulemaker_resource_move"), script);
+  }
+
+  @Test
+  void namesTheExportedIncident(@TempDir Path out) {
+    ok("incident", "export", "--out", out.toString());
+    assertTrue(output.contains("Exported incident 2026-11-18T11:07:40Z: n3 was lost"), output);
   }
 
   @Test

@@ -138,8 +138,14 @@ public final class IncidentFinder {
           interruptions.stream().filter(each -> explains(failure, busy, each)).toList(),
           busy);
     }
-    // Nothing failed, so a brief outage is just a move.
-    List<Interruption> found = longOutages(busy.fromMs(), busy.toMs());
+    // Nothing failed, so a brief outage is just a move, unless a decision leaves the service down.
+    List<String> blocked =
+        eventsIn(busy)
+            .flatMap(each -> each.causes().stream())
+            .filter(Cause::down)
+            .map(Cause::subject)
+            .toList();
+    List<Interruption> found = lastingOutages(busy.fromMs(), busy.toMs(), blocked);
     long beganMs = found.stream().mapToLong(Interruption::confirmedMs).min().orElse(-1);
     return eventsIn(busy)
         .filter(each -> each.kind() == Kind.DECISION && each.atMs() <= beganMs)
@@ -155,19 +161,23 @@ public final class IncidentFinder {
         && found.endMs() >= (found.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs());
   }
 
-  /** Returns the long outages that were noticed within a period. */
-  private List<Interruption> longOutages(long fromMs, long toMs) {
+  /** Returns the outages noticed within a period that are long, or whose service is blocked. */
+  private List<Interruption> lastingOutages(long fromMs, long toMs, List<String> blocked) {
     return interruptions.stream()
-        .filter(each -> outages.containsKey(each) && each.durationMs() > QUIET_MS)
+        .filter(outages::containsKey)
+        .filter(
+            each ->
+                each.durationMs() > QUIET_MS
+                    || (each.ongoing() && blocked.contains(each.service())))
         .filter(each -> each.noticedMs() >= fromMs && each.noticedMs() <= toMs)
         .toList();
   }
 
   /** Adds incidents for the long outages whose cause was not recorded. */
   private void addUnexplainedOutages() {
-    List<Interruption> remaining = longOutages(Long.MIN_VALUE, Long.MAX_VALUE);
+    List<Interruption> remaining = lastingOutages(Long.MIN_VALUE, Long.MAX_VALUE, List.of());
     for (long noticedMs : remaining.stream().map(Interruption::noticedMs).sorted().toList()) {
-      List<Interruption> found = longOutages(noticedMs, noticedMs + QUIET_MS);
+      List<Interruption> found = lastingOutages(noticedMs, noticedMs + QUIET_MS, List.of());
       if (!found.isEmpty()) {
         long toMs = found.stream().mapToLong(Interruption::endMs).max().orElseThrow();
         TimelineEvent cause = new TimelineEvent(noticedMs, Kind.NEWS, "", UNOBSERVED, List.of());

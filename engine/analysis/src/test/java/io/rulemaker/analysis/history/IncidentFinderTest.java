@@ -7,7 +7,10 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.RecentCauses;
+import io.rulemaker.controller.report.RecentCauses.Explained;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.fixtures.RetainedSize;
 import java.util.List;
@@ -105,6 +108,29 @@ class IncidentFinderTest extends TimelineScript {
     configured(70_000, STOPPED);
     advanceTo(90_000);
     assertEquals(web("s1", Incident.ON_REQUEST, 10_100, 10_100, 70_000), outages());
+  }
+
+  @Test
+  void reportsOutageAtOnceOnlyIfTheDecisionLeavesTheServiceDown() {
+    webRunsOn("s1");
+    decision(10_010, "s1 is on standby");
+    operation(11_000, "stop", "web", "s1", 0, 900);
+    advanceTo(12_000);
+    leavesDown(10_010, "mail");
+    assertEquals(List.of(), incidents());
+
+    leavesDown(10_010, "web");
+    assertEquals(web("s1", "", 10_100, 10_100, 12_000), outages());
+    String id = incidents().get(0).id();
+    advanceTo(60_000);
+    assertEquals(List.of(id), incidents().stream().map(Incident::id).toList());
+  }
+
+  private void leavesDown(long atMs, String service) {
+    Cause down = Cause.of(service, Cause.DOWN, List.of(), List.of());
+    builder.explain(
+        new RecentCauses(
+            List.of(new Explained(seconds(atMs), Explained.digestOf(List.of()), List.of(down)))));
   }
 
   @Test
