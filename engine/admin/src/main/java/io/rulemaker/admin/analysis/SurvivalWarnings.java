@@ -1,5 +1,7 @@
 package io.rulemaker.admin.analysis;
 
+import static io.rulemaker.analysis.report.SummarySection.count;
+
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.survive.FailureReport;
@@ -78,7 +80,7 @@ public final class SurvivalWarnings {
     }
     if (worse.size() > MAX_LINES) {
       int omitted = worse.size() - MAX_LINES;
-      lines.add(omitted + " more failures would have a worse impact" + SEE_FULL_REPORT);
+      lines.add(count(omitted, "more failure") + " would have a worse impact" + SEE_FULL_REPORT);
     }
     if (!found.complete()) {
       lines.add("fault tolerance was checked for only some failures" + SEE_FULL_REPORT);
