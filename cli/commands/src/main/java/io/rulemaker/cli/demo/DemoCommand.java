@@ -147,6 +147,9 @@ public final class DemoCommand implements Callable<Integer> {
       long savedMs = policy.lastModified();
       if (savedMs != loadedMs && policy.length() > 0) {
         loadedMs = savedMs;
+        pending.add(
+            new DemoEvents.Entry(System.currentTimeMillis(), "policy", "Loading policy.drl ..."));
+        printAndClear(pending);
         pending.addAll(load(cluster, policy));
       }
       cluster

@@ -58,6 +58,7 @@ class DemoTest {
       browser.await("document.querySelector('.events').innerText.includes('" + RULE + "')");
 
       demo.editPolicy("s/\"fast\",/\"slow\",/");
+      demo.await("Loading policy.drl");
       demo.await("start web on n1");
       assertEquals("n1", servedBy(web));
 

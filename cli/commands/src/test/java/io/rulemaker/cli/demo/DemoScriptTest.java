@@ -1,0 +1,74 @@
+package io.rulemaker.cli.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the commands that the demo adds, without node services. */
+class DemoScriptTest {
+  @TempDir Path demo;
+
+  @BeforeEach
+  void install() throws IOException {
+    for (String name : new String[] {"rulemaker", "power"}) {
+      try (InputStream template = DemoFiles.class.getResourceAsStream(name)) {
+        String script = new String(template.readAllBytes(), UTF_8);
+        Files.writeString(
+            demo.resolve(name),
+            script.replace("@DEMO@", demo.toString()).replace("@LAUNCHER@", "echo launcher"));
+      }
+    }
+    shell("chmod +x rulemaker power; mkdir n1 n2 n3; echo instructions > help.txt");
+  }
+
+  @Test
+  void switchesEveryNamedNodeAndReportsItsState() throws IOException {
+    ProcessBuilder service = new ProcessBuilder("cat");
+    service.environment().put("HA_SBIN_DIR", demo + "/n2/data/tools");
+    Process n2 = service.start();
+    try {
+      n2.getOutputStream().write('x');
+      n2.getOutputStream().flush();
+      assertEquals('x', n2.getInputStream().read());
+
+      assertEquals("n2 is already on.\nn3 is powered on.\n", shell("./rulemaker start n2 n3"));
+      assertTrue(Files.exists(demo.resolve("n3/power-on")));
+
+      String output = shell("./rulemaker fail n1 n2");
+      assertTrue(output.startsWith("n1 is already off.\nn2 has lost power."), output);
+      assertEquals(137, n2.onExit().join().exitValue());
+    } finally {
+      n2.destroyForcibly();
+    }
+  }
+
+  @Test
+  void rejectsMissingNode() throws IOException {
+    assertEquals(
+        "Invalid node '': expected n1, n2 or n3.\n64\n", shell("./rulemaker fail; echo $?"));
+  }
+
+  @Test
+  void editsThePolicyOrTheNamedFile() throws IOException {
+    assertEquals(demo + "/policy.drl\n", shell("VISUAL=echo ./rulemaker edit"));
+    assertEquals("scenario.yaml\n", shell("VISUAL=echo ./rulemaker edit scenario.yaml"));
+  }
+
+  @Test
+  void printsInstructionsInsteadOfNestingDemos() throws IOException {
+    assertEquals("instructions\n", shell("./rulemaker demo"));
+    assertEquals("instructions\n", shell("./rulemaker help fail"));
+  }
+
+  private String shell(String script) throws IOException {
+    return TestDemo.run("sh", "-c", "cd " + demo + "; " + script);
+  }
+}
