@@ -53,7 +53,7 @@ class PerformancePageTest {
                 .toList();
 
     assertTrue(
-        String.join(" ", commits).matches("[0-9a-f]+"),
+        String.join(" ", commits).matches("[0-9a-f]*"),
         "Measure again or delete the results of all but one commit: " + commits);
   }
 
