@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import static io.rulemaker.analysis.report.SummarySection.count;
+
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Factor;
@@ -168,8 +170,12 @@ public final class ReplayPrinter implements ReplayListener {
     List<String> lines = new ArrayList<>();
     String verdict = result.passed() ? "PASSED" : "FAILED";
     String counts =
-        "%s steps, %s decisions, %s actions, %s checks"
-            .formatted(result.steps(), result.decisions(), result.actions(), result.checks());
+        String.join(
+            ", ",
+            count(result.steps(), "step"),
+            count(result.decisions(), "decision"),
+            count(result.actions(), "action"),
+            count(result.checks(), "check"));
     String failed = result.passed() ? "" : ", " + result.failures().size() + " failed";
     int files = result.disabledPolicies().size();
     String disabled =
