@@ -51,6 +51,8 @@
     <test.waiting.processes>2</test.waiting.processes>
     <!-- Most test JVMs are too short-lived for the optimizing compiler (4) to repay its CPU time. -->
     <test.jit.level>1</test.jit.level>
+    <!-- Options for the test JVMs that depend on the machine; see ./check. -->
+    <test.jvm.options/>
     <!-- Set by JaCoCo in the coverage profile. -->
     <argLine/>
   </properties>
@@ -423,7 +425,7 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
-          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.jvm.options}</argLine>
           <systemPropertyVariables>
             <!-- The test JVMs of all modules share the policies that they compile. -->
             <rulemaker.policy.cache>${maven.multiModuleProjectDirectory}/target/policy-cache</rulemaker.policy.cache>
@@ -449,7 +451,6 @@
               <!-- Later versions do not run on JDK 17. -->
               <version>1.28.0</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>

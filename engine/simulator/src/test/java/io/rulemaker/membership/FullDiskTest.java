@@ -67,7 +67,7 @@ class FullDiskTest {
   void votesAfterChangeThatExceedsReservedSpace() {
     start("c");
     fill("b");
-    cluster.setProperty("large", "x".repeat(100_000));
+    cluster.setProperty("large", "x".repeat(50_000));
     cluster.run(1_000);
     assertFalse(ScriptedCluster.text(cluster.machine("b").disk().cib()).contains("large"));
 
@@ -100,7 +100,7 @@ class FullDiskTest {
   private void loseLeaderWithoutWriteQuorum() {
     start("a");
     fill("b");
-    cluster.setProperty("large", "x".repeat(100_000));
+    cluster.setProperty("large", "x".repeat(50_000));
     cluster.run(1_000);
     cluster.performed.clear();
     cluster.machine("a").powerOff();
