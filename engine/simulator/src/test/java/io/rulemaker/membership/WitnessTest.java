@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import static io.rulemaker.membership.ScriptedCluster.QuorumOption.TWO_NODE;
+import static io.rulemaker.membership.ScriptedCluster.QuorumOption.WAIT_FOR_ALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -76,6 +77,22 @@ class WitnessTest {
               .noneMatch(action -> action.request().task().equals("stop")),
           "no resource is stopped");
     }
+  }
+
+  @Test
+  void outdatedCandidateWaitsForSlowVoteThatEndsTheWaitForAll() {
+    ScriptedCluster cluster = new ScriptedCluster(Set.of(TWO_NODE, WAIT_FOR_ALL), CIB, "a", "b");
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("a").powerOff();
+    cluster.run(30_000);
+    cluster.machine("b").powerOff();
+    cluster.virtual.machine("b").disk().setExtraLatency(8_000);
+
+    cluster.startAll();
+    cluster.run(180_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
   }
 
   @Test

@@ -156,12 +156,12 @@ public final class Quorum {
     return isQuorum(view.members());
   }
 
-  /** Returns whether the given members would form a quorum after disaster recovery. */
-  public boolean isQuorumAfterRecovery(Collection<String> present) {
-    QuorumCounter recovered = new QuorumCounter(rules, self.settings().quorum());
-    recovered.expect(members(), voters());
-    recovered.recordAllMembersSeen();
-    return recovered.enough(present);
+  /** Returns whether the given members would form a quorum once all members have been seen. */
+  public boolean isQuorumWithoutWaitForAll(Collection<String> present) {
+    QuorumCounter unrestricted = new QuorumCounter(rules, self.settings().quorum());
+    unrestricted.expect(members(), voters());
+    unrestricted.recordAllMembersSeen();
+    return unrestricted.enough(present);
   }
 
   /** Returns whether a CIB lets a partition without quorum act as if it had quorum. */

@@ -226,12 +226,15 @@ public final class Election {
   }
 
   /**
-   * Returns whether the votes that are still being persisted or fetched would complete a quorum.
+   * Returns whether the votes that are still being persisted or fetched could complete a quorum.
+   * They may also end {@code wait_for_all}, which only the votes themselves show.
    */
   boolean needsPendingVotes() {
     Set<String> votes = witness.with(followers(), term);
     votes.addAll(pending);
-    return !hasQuorum() && hasQuorum(votes);
+    return hasPendingVotes()
+        && !hasQuorum()
+        && (hasQuorum(votes) || quorum.isQuorumWithoutWaitForAll(votes));
   }
 
   public void handle(String sender, VotePending notice) {

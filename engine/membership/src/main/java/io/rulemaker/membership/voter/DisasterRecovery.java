@@ -87,7 +87,7 @@ record DisasterRecovery(
     }
     if (!quorum.includesSelf()
         || view.isIsolated()
-        || !quorum.isQuorumAfterRecovery(witness.withKnownWitness(view.members()))) {
+        || !quorum.isQuorumWithoutWaitForAll(witness.withKnownWitness(view.members()))) {
       return new Reply.Refused(
           Reply.Kind.NO_QUORUM,
           "Cannot recover: the connected members "
