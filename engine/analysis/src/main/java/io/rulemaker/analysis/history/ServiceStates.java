@@ -242,6 +242,11 @@ final class ServiceStates {
     }
   }
 
+  /** Returns when the last run of a service ended; {@code ONGOING} if it runs or never has. */
+  long lastConfirmedMs(String service) {
+    return runsOf(service).mapToLong(run -> run.toMs).max().orElse(ONGOING);
+  }
+
   /** Records that a service runs on no node. */
   void down(String service, long atMs) {
     runsOf(service).filter(run -> run.neededMs == ONGOING).forEach(run -> run.down(atMs));
@@ -250,7 +255,7 @@ final class ServiceStates {
   /** Records that each interrupted service may have recovered since the given time. */
   void unobservedSince(long sinceMs) {
     for (String service : services()) {
-      long lastMs = runsOf(service).mapToLong(run -> run.toMs).max().orElse(ONGOING);
+      long lastMs = lastConfirmedMs(service);
       runsOf(service)
           .filter(run -> run.toMs == lastMs && run.toMs != ONGOING && run.neededMs == ONGOING)
           .forEach(run -> run.unobservedSince(sinceMs));

@@ -303,7 +303,8 @@ final class ServiceTracker {
     if (quorate
         && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
         && unreported.stream().allMatch(this::isAssumedDown)) {
-      states.down(service, atMs);
+      // A late report can be older than the runs that have ended since.
+      states.down(service, Math.max(atMs, states.lastConfirmedMs(service)));
     }
   }
 

@@ -129,6 +129,18 @@ class RecordingGapTest extends TimelineScript {
   }
 
   @Test
+  void lateReportDoesNotDateOutageBeforeTheLastRun() {
+    webRunsOn("s1", "s2");
+    newLeader(60_000, holder("s1"), holder("s2"));
+    operation(62_000, "probe", "web", "s1", 0, 10);
+    operation(65_000, "stop", "web", "s1", 0, 0);
+    delayedStop(70_000, "s2", 30_000);
+    advanceTo(90_000);
+
+    assertEquals(web("s1", "", 65_000, 65_000, 90_000), outages());
+  }
+
+  @Test
   void reportsOutageAfterShutdownOfLeaderOnlyIfItStoppedService() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s1")));
     builder.confirm(BEGIN_MS + 59_000);
