@@ -237,7 +237,10 @@ public final class OperationRunner {
           if (found.showsActive()) {
             callAgent(action, started.effectiveRequest(action.request()), whenDone);
           } else {
-            String reason = "the changed agent or parameters do not find the running instance";
+            String reason =
+                found.exitCode() == ExitCode.NOT_RUNNING
+                    ? "the changed agent or parameters do not find the running instance"
+                    : "the probe with the changed agent or parameters failed";
             whenDone.accept(action, OperationResult.error(reason));
           }
         });

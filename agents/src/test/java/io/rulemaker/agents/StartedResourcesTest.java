@@ -125,6 +125,18 @@ class StartedResourcesTest {
   }
 
   @Test
+  void namesFailedProbeAsTheReasonForNotMigrating() {
+    dispatch("start", ADDRESS, ip(1));
+    failing.put("monitor", ExitCode.ERROR);
+
+    OperationFinished migration = dispatch("migrate_to", ADDRESS, ip(2));
+
+    assertEquals(Set.of("IPaddr2 10.0.0.1"), up);
+    assertEquals(
+        "the probe with the changed agent or parameters failed", migration.result().exitReason());
+  }
+
+  @Test
   void migratesAfterChangeOfParameterThatDoesNotIdentifyTheInstance() {
     dispatch("start", ADDRESS, ip(1));
 
