@@ -24,11 +24,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +70,7 @@ public final class DemoCommand implements Callable<Integer> {
   private final Lock terminal = new ReentrantLock();
 
   private final DemoEvents events = new DemoEvents();
+  private final Queue<DemoEvents.Entry> pending = new ConcurrentLinkedQueue<>();
   private boolean interactive;
 
   @Override
@@ -141,46 +143,43 @@ public final class DemoCommand implements Callable<Integer> {
     if (interactive) {
       DaemonThread.begin(() -> readCommands(cluster), "demo-prompt");
     }
-    List<DemoEvents.Entry> pending = new ArrayList<>();
+    Thread loader = null;
     while (cluster.isOpen()) {
       cluster.bootRequested();
       long savedMs = policy.lastModified();
-      if (savedMs != loadedMs && policy.length() > 0) {
+      if (savedMs != loadedMs && policy.length() > 0 && (loader == null || !loader.isAlive())) {
         loadedMs = savedMs;
-        pending.add(
-            new DemoEvents.Entry(System.currentTimeMillis(), "policy", "Loading policy.drl ..."));
-        printAndClear(pending);
-        pending.addAll(load(cluster, policy));
+        loader = DaemonThread.begin(() -> load(cluster, policy), "demo-policy");
       }
       cluster
           .ask(admin -> admin.history().incidents(null).timeline())
           .ifPresent(timeline -> pending.addAll(events.next(timeline, System.currentTimeMillis())));
       // The events of the start would push the instructions off the screen.
       pending.removeIf(entry -> entry.atMs() < readyMs);
-      printAndClear(pending);
+      printPending();
       Thread.sleep(POLL_INTERVAL_MS);
     }
   }
 
-  private static List<DemoEvents.Entry> load(DemoCluster cluster, File policy) throws IOException {
-    Process command = cluster.command("policy load " + policy).redirectErrorStream(true).start();
-    try (BufferedReader messages = command.inputReader(UTF_8)) {
-      return messages
-          .lines()
-          .map(
-              line ->
-                  new DemoEvents.Entry(
-                      System.currentTimeMillis(), "policy", line.replaceFirst("^rulemaker: ", "")))
-          .toList();
+  private void load(DemoCluster cluster, File policy) {
+    Consumer<String> report =
+        text -> pending.add(new DemoEvents.Entry(System.currentTimeMillis(), "policy", text));
+    report.accept("Loading policy.drl ...");
+    ProcessBuilder command = cluster.command("policy load " + policy).redirectErrorStream(true);
+    try (BufferedReader messages = command.start().inputReader(UTF_8)) {
+      messages.lines().map(line -> line.replaceFirst("^rulemaker: ", "")).forEach(report);
+    } catch (IOException e) {
+      report.accept("Cannot run 'policy load': " + e.getMessage());
     }
   }
 
-  private void printAndClear(List<DemoEvents.Entry> entries) {
-    if (!entries.isEmpty() && terminal.tryLock()) {
+  private void printPending() {
+    if (!pending.isEmpty() && terminal.tryLock()) {
       try {
         showIfInteractive(ERASE_LINE);
-        entries.forEach(entry -> output.show(entry, entry.line()));
-        entries.clear();
+        for (DemoEvents.Entry entry = pending.poll(); entry != null; entry = pending.poll()) {
+          output.show(entry, entry.line());
+        }
         showIfInteractive(PROMPT);
       } finally {
         terminal.unlock();

@@ -81,6 +81,11 @@ class DemoTest {
       assertEquals("n3", servedBy(web));
       assertEquals(List.of(), demo.processes("/n2/node.yaml"));
 
+      // A policy that is still loading must not delay the boot or the events.
+      demo.editPolicy("s/200/300/");
+      String load = "Main\0policy\0load\0";
+      demo.awaitThat("the policy is loading", () -> !demo.processes(load).isEmpty());
+      Signals.send("STOP", demo.processes(load).get(0).pid());
       demo.type("start n2\n");
       demo.await("promote db on n2");
 
