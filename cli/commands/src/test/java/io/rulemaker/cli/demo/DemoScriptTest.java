@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that the demo adds, without node services. */
 class DemoScriptTest {
+  private static final String ALL_OFF = "All nodes are off. Power them on with 'start n1 n2 n3'.\n";
+
   @TempDir Path demo;
 
   @BeforeEach
@@ -23,31 +25,44 @@ class DemoScriptTest {
         String script = new String(template.readAllBytes(), UTF_8);
         Files.writeString(
             demo.resolve(name),
-            script.replace("@DEMO@", demo.toString()).replace("@LAUNCHER@", "echo launcher"));
+            script.replace("@DEMO@", demo.toString()).replace("@LAUNCHER@", demo + "/launcher"));
       }
     }
-    shell("chmod +x rulemaker power; mkdir n1 n2 n3; echo instructions > help.txt");
+    Files.writeString(demo.resolve("launcher"), "#!/bin/sh\n[ $1 = replay ] || exit 102\n");
+    shell("chmod +x rulemaker power launcher; mkdir n1 n2 n3; echo instructions > help.txt");
   }
 
   @Test
   void switchesEveryNamedNodeAndReportsItsState() throws IOException {
-    ProcessBuilder service = new ProcessBuilder("cat");
-    service.environment().put("HA_SBIN_DIR", demo + "/n2/data/tools");
-    Process n2 = service.start();
+    Process n2 = boot("n2");
     try {
-      n2.getOutputStream().write('x');
-      n2.getOutputStream().flush();
-      assertEquals('x', n2.getInputStream().read());
 
       assertEquals("n2 is already on.\nn3 is powered on.\n", shell("./rulemaker start n2 n3"));
       assertTrue(Files.exists(demo.resolve("n3/power-on")));
 
       String output = shell("./rulemaker fail n1 n2");
-      assertTrue(output.startsWith("n1 is already off.\nn2 has lost power."), output);
+      assertTrue(
+          output.startsWith("n1 is already off.\nn2 has lost power.\nThe other nodes"), output);
       assertEquals(137, n2.onExit().join().exitValue());
     } finally {
       n2.destroyForcibly();
     }
+  }
+
+  @Test
+  void suggestsStartWhenLastNodeFails() throws IOException {
+    Process n2 = boot("n2");
+    try {
+      assertEquals("n2 has lost power.\n" + ALL_OFF, shell("./rulemaker fail n2"));
+    } finally {
+      n2.destroyForcibly();
+    }
+  }
+
+  @Test
+  void suggestsStartIfCommandNeedsNodeAndAllAreOff() throws IOException {
+    assertEquals(ALL_OFF + "102\n", shell("./rulemaker status; echo $?"));
+    assertEquals("0\n", shell("./rulemaker replay outage; echo $?"));
   }
 
   @Test
@@ -66,6 +81,17 @@ class DemoScriptTest {
   void printsInstructionsInsteadOfNestingDemos() throws IOException {
     assertEquals("instructions\n", shell("./rulemaker demo"));
     assertEquals("instructions\n", shell("./rulemaker help fail"));
+  }
+
+  /** Starts a process that belongs to a node, and waits until it runs. */
+  private Process boot(String node) throws IOException {
+    ProcessBuilder service = new ProcessBuilder("cat");
+    service.environment().put("HA_SBIN_DIR", demo + "/" + node + "/data/tools");
+    Process process = service.start();
+    process.getOutputStream().write('x');
+    process.getOutputStream().flush();
+    assertEquals('x', process.getInputStream().read());
+    return process;
   }
 
   private String shell(String script) throws IOException {

@@ -70,13 +70,17 @@ public final class LiveClient implements AutoCloseable {
 
   private static String unreachable(Path socket, Exception cause) {
     String start = "cannot connect to the node service at '" + socket + "': ";
+    String hint =
+        socket.equals(SOCKET)
+            ? "; is it running (systemctl status rulemaker)?"
+            : "; is it running?";
     if (!Files.exists(socket)) {
-      return start + "no such socket; is it running (systemctl status rulemaker)?";
+      return start + "no such socket" + hint;
     }
     if (cause instanceof AccessDeniedException || !Files.isWritable(socket)) {
       return start + "permission denied; access requires root or membership in the socket's group";
     }
-    return start + cause.getMessage() + "; is it running (systemctl status rulemaker)?";
+    return start + cause.getMessage() + hint;
   }
 
   /** Sends a command and waits up to {@link #TIMEOUT_MS} for the reply. */

@@ -282,7 +282,9 @@ class LocalServerTest {
   void reportsMissingSocket() {
     IOException failure =
         assertThrows(IOException.class, () -> LiveClient.connect(directory.resolve("none")));
-    assertTrue(failure.getMessage().contains("no such socket"), failure.getMessage());
+    // The systemd unit serves only the default socket, so the message does not mention it.
+    assertTrue(
+        failure.getMessage().endsWith("no such socket; is it running?"), failure.getMessage());
   }
 
   @Test
