@@ -203,6 +203,7 @@ final class PolicyCommand {
       @Mixin Output output,
       @Parameters(
               paramLabel = "DIRECTORY",
+              arity = "0..1",
               defaultValue = ".",
               description = "Directory of the project (default: the current directory).")
           Path directory,
