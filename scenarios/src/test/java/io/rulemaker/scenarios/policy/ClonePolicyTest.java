@@ -114,4 +114,14 @@ class ClonePolicyTest {
         "attribute: {node: n3, name: fast, value: 1}, expect: {promoted: {db: n3},"
             + " because: {db: ') by rule \"r\"', vip: %s}}".formatted(RULE));
   }
+
+  @Test
+  void simulatedAgentKeepsConfiguredPromotionScore() throws Exception {
+    passes(
+        directory,
+        "node 4: n4 attributes master-db=50\n" + PolicyReplay.CLONE,
+        rule("ClusterNode( name == \"n3\" )", "NodeBan( \"db-clone\", \"n3\", \"spare\" )"),
+        "node-lost: n4, expect: {running: {db: [n1, n2]}}",
+        "node-joined: n4, expect: {promoted: {db: n4}}");
+  }
 }

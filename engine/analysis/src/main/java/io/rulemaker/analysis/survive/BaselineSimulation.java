@@ -102,7 +102,10 @@ record BaselineSimulation(
     return !agents.isEmpty();
   }
 
-  /** Makes promotable instances eligible for promotion. Returns whether any of them runs. */
+  /**
+   * Makes promotable instances without a score eligible for promotion. Returns whether any of them
+   * runs.
+   */
   private boolean setPromotionScores(Cluster observed) {
     boolean any = false;
     StatusDocument status = new StatusDocument(cib);
@@ -111,7 +114,9 @@ record BaselineSimulation(
         for (Primitive primitive : clone.primitives()) {
           for (Node node : primitive.seen.activeOn) {
             String score = "master-" + InstanceIds.stripInstanceNumber(primitive.id);
-            status.nodeState(node.name).setAttribute(score, "1");
+            if (node.attribute(score) == null) {
+              status.nodeState(node.name).setAttribute(score, "1");
+            }
             any = true;
           }
         }

@@ -116,12 +116,18 @@ public final class SimulatedAgents implements AgentRunner {
     return operationsInProgress > 0;
   }
 
-  /** Sets the promotion score after an operation, as the agent of a promotable resource does. */
+  /**
+   * Sets the promotion score after an operation, as the agent of a promotable resource does. A
+   * permanent score is left alone, because a transient one would hide it.
+   */
   private void updatePromotionScore(OperationRequest request, int exitCode) {
     if (!request.meta().containsKey("promoted_max") || !machine.serves()) {
       return;
     }
     String name = "master-" + request.resource();
+    if (hasPermanentAttribute(name)) {
+      return;
+    }
     Consumer<String> setScore =
         score ->
             machine.service().happened(new Event.AttributeChanged(request.node(), name, score));
@@ -136,6 +142,13 @@ public final class SimulatedAgents implements AgentRunner {
         default -> {} // Only role changes affect the score.
       }
     }
+  }
+
+  private boolean hasPermanentAttribute(String name) {
+    return CibQueries.section(machine.disk().durable().cib(), "nodes").children("node").stream()
+        .filter(node -> machine.name().equals(node.get("uname")))
+        .flatMap(node -> node.descendants("nvpair").stream())
+        .anyMatch(pair -> name.equals(pair.get("name")));
   }
 
   private static OperationResult result(
