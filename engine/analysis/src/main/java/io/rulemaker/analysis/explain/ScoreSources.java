@@ -65,6 +65,9 @@ final class ScoreSources {
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
+          Map.entry(
+              "ignored promotion score",
+              "its promotion score counts only where it has been probed and may run"),
           Map.entry(NO_CAPACITY, "%s exceeds the free capacity of this node (utilization)"),
           Map.entry(PROMOTION_SCORE, "set by its agent"),
           Map.entry(

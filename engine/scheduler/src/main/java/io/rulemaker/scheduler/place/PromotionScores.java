@@ -84,6 +84,11 @@ final class PromotionScores {
     return any ? OptionalInt.of(sum) : OptionalInt.empty();
   }
 
+  /** Returns whether an instance has a promotion score on a node, even one that does not apply. */
+  boolean isSet(Resource instance, Node node) {
+    return instance.primitives().stream().anyMatch(member -> attribute(member, node) != null);
+  }
+
   private OptionalInt ofPrimitive(Primitive instance, Node node) {
     String text = attribute(instance, node);
     if (text == null || !counts(instance, node)) {

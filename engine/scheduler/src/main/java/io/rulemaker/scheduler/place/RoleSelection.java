@@ -80,7 +80,9 @@ final class RoleSelection {
   private int agentScore(Resource instance, Node node) {
     OptionalInt score = promotion.of(instance, node);
     if (score.isEmpty()) {
-      run.recorder.contributed(instance, node, -1, "no promotion score");
+      String source =
+          promotion.isSet(instance, node) ? "ignored promotion score" : "no promotion score";
+      run.recorder.contributed(instance, node, -1, source);
     } else if (score.getAsInt() < 0) {
       run.recorder.contributed(instance, node, score.getAsInt(), "promotion score");
     }
