@@ -58,6 +58,11 @@ public sealed interface Event extends Message {
       holders = Require.copyOrEmpty(holders, "holders");
     }
 
+    /** Describes a change of quorum, both as an event and as the trigger of a decision. */
+    public static String quorumText(boolean quorate) {
+      return quorate ? "quorum was acquired" : "quorum was lost";
+    }
+
     /** Creates a change that has no holders, and does not distinguish executors from members. */
     public MembershipChanged(
         String leader,

@@ -126,7 +126,7 @@ final class EventHandler {
       // Shutting down a cluster must not fence its last nodes.
       boolean graceful = event.lost().isEmpty() && !event.left().isEmpty();
       cib.setQuorumPanic(!event.quorate() && !graceful);
-      controller.abortAndDecide(event.quorate() ? "quorum was acquired" : "quorum was lost");
+      controller.abortAndDecide(Event.MembershipChanged.quorumText(event.quorate()));
     }
   }
 

@@ -273,7 +273,7 @@ public final class IncidentFinder {
         parts.stream().filter(down.negate()).map(Part::period).toList(),
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
-        ongoing && !quorate ? TimelineBuilder.NO_QUORUM : ongoing ? blocker(draft) : "",
+        ongoing && !quorate ? "no quorum" : ongoing ? blocker(draft) : "",
         null);
   }
 

@@ -52,7 +52,6 @@ public final class TimelineBuilder {
   /** How often a live recording should be polled and confirmed, in ms. */
   public static final long POLL_INTERVAL_MS = 1_000;
 
-  static final String NO_QUORUM = "no quorum";
   private static final String BROKER_OUTAGE = "the Kafka brokers were unavailable to this member";
 
   private final List<TimelineEvent> events = new ArrayList<>();
@@ -182,8 +181,10 @@ public final class TimelineBuilder {
         services.restore(state, atMs);
       }
     }
-    quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
+    boolean hasQuorum = Booleans.isTrue(beginning.cib().get("have-quorum"));
+    services.quorum(atMs, hasQuorum);
     if (current) {
+      recordQuorum(atMs, hasQuorum);
       services.detectOutages(atMs);
     }
   }
@@ -217,13 +218,16 @@ public final class TimelineBuilder {
     return codes.lastIndexOf(Code.QUORUM_LOST) <= codes.lastIndexOf(Code.QUORUM_REGAINED);
   }
 
-  private void quorum(long sinceMs, long atMs, boolean now) {
-    services.quorum(sinceMs, now);
+  private void recordQuorum(long atMs, boolean now) {
     if (now != quorate) {
       quorate = now;
-      Code code = now ? Code.QUORUM_REGAINED : Code.QUORUM_LOST;
-      addEvent(atMs, Kind.NEWS, code, "", now ? "quorum regained" : NO_QUORUM);
+      addQuorumEvent(atMs);
     }
+  }
+
+  private void addQuorumEvent(long atMs) {
+    Code code = quorate ? Code.QUORUM_REGAINED : Code.QUORUM_LOST;
+    addEvent(atMs, Kind.NEWS, code, "", Event.MembershipChanged.quorumText(quorate));
   }
 
   /**
@@ -281,7 +285,8 @@ public final class TimelineBuilder {
         change.holders(),
         atMs);
     change.histories().forEach(history -> services.restore(new NodeState(history), atMs));
-    quorum(contactMs, atMs, change.quorate());
+    services.quorum(contactMs, change.quorate());
+    recordQuorum(atMs, change.quorate());
     services.detectOutages(atMs);
   }
 
@@ -439,7 +444,7 @@ public final class TimelineBuilder {
       continueAt(atMs, incident.unknown(), Timeline.ONGOING);
     }
     if (!quorate) {
-      addEvent(atMs, Kind.NEWS, Code.QUORUM_LOST, "", NO_QUORUM);
+      addQuorumEvent(atMs);
     }
   }
 

@@ -177,6 +177,21 @@ class IncidentFinderTest extends TimelineScript {
   }
 
   @Test
+  void recordsOnlyActualQuorumChangesInTheWordsOfTheirDecisions() {
+    newLeader(1_000, "have-quorum='0'");
+    join(1_000, "s1");
+    quorumLost(60_000, "s1");
+    join(70_000, "s1");
+
+    assertEquals(
+        List.of("quorum was lost", "quorum was acquired"),
+        builder.build().events().stream()
+            .map(Timeline.TimelineEvent::text)
+            .filter(text -> text.contains("quorum"))
+            .toList());
+  }
+
+  @Test
   void keepsLossOfQuorumAsBlockerAfterSplit() {
     webRunsOn("s1");
     quorumLost(60_000, "s1");

@@ -215,7 +215,12 @@ abstract class TimelineScript {
 
   /** Begins a recording segment of a new leader, whose CIB has no status of connected nodes. */
   void newLeader(long atMs, Holder... holders) {
-    Element cib = parse("<cib have-quorum='1'>" + configuration("") + "<status/></cib>", "cib");
+    newLeader(atMs, "have-quorum='1'", holders);
+  }
+
+  void newLeader(long atMs, String cibAttributes, Holder... holders) {
+    Element cib =
+        parse("<cib " + cibAttributes + ">" + configuration("") + "<status/></cib>", "cib");
     Controller.Identity leader = new Controller.Identity("id", "s2", 2);
     builder.take(
         new Recording.SegmentBegun(
