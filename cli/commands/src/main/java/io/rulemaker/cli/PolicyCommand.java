@@ -235,7 +235,11 @@ final class PolicyCommand {
             template("policy-test.schema.json"),
             "schemas/scenario.schema.json",
             template("scenario.schema.json")));
-    output.progress("Run the tests with: " + Program.NAME + " policy test " + directory);
+    output.progress(
+        "Run the tests with: "
+            + Program.NAME
+            + " policy test "
+            + Program.quoted(directory.toString()));
   }
 
   private static String template(String name) {

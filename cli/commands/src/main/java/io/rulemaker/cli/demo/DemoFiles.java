@@ -10,6 +10,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.cluster.ClusterCommand;
+import io.rulemaker.cli.console.Program;
 import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.HostPort;
@@ -109,9 +110,10 @@ final class DemoFiles {
     // An installed launcher reports only its name, which the PATH could resolve to the demo's
     // script.
     values.put(
-        "LAUNCHER", quoted(Path.of("/usr/bin").resolve(ClusterCommand.launcher()).toString()));
-    values.put("JAVA", quoted(System.getProperty("java.home") + "/bin/java"));
-    values.put("CLASS_PATH", quoted(ConfinedJvm.location(DemoWebServer.class).toString()));
+        "LAUNCHER",
+        Program.quoted(Path.of("/usr/bin").resolve(ClusterCommand.launcher()).toString()));
+    values.put("JAVA", Program.quoted(System.getProperty("java.home") + "/bin/java"));
+    values.put("CLASS_PATH", Program.quoted(ConfinedJvm.location(DemoWebServer.class).toString()));
     ServerCertificate.make(file("https.pem"), NODES.stream().map(DemoFiles::host).toList());
     values.put("FINGERPRINT", ServerCertificate.read(file("https.pem")).fingerprint());
     for (String name :
@@ -170,10 +172,6 @@ final class DemoFiles {
     return Files.setPosixFilePermissions(
         file(name),
         PosixFilePermissions.fromString(text.startsWith("#!") ? "rwx------" : "rw-------"));
-  }
-
-  private static String quoted(String shellWord) {
-    return "'" + shellWord.replace("'", "'\\''") + "'";
   }
 
   private static String host(String node) {

@@ -153,7 +153,8 @@ public final class LiveClient implements AutoCloseable {
   }
 
   private IOException disconnected(IOException cause) {
-    return failure("closed the connection; see its log (journalctl -u rulemaker)", cause);
+    String hint = socket.equals(SOCKET) ? " (journalctl -u rulemaker)" : "";
+    return failure("closed the connection; see its log" + hint, cause);
   }
 
   private void await(int operation, long deadlineNanos) throws IOException {
