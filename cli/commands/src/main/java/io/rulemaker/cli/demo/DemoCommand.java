@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
             + " promotable resource, a policy, fencing and the web console. Prints events and"
             + " decisions, and runs the commands that you type. Ctrl-C removes the cluster.",
     exitCodeList = {
-      "0:stopped with 'quit' or Ctrl-D",
+      "0:stopped with 'quit' or Ctrl-D, or the output pipe was closed",
       "64:invalid option or argument",
       "69:the cluster did not start",
       "74:the temporary directory is unusable",
@@ -72,6 +72,9 @@ public final class DemoCommand implements Callable<Integer> {
   private final DemoEvents events = new DemoEvents();
   private final Queue<DemoEvents.Entry> pending = new ConcurrentLinkedQueue<>();
   private boolean interactive;
+
+  /** Whether the saved policy could not be loaded for lack of a node with quorum. */
+  private volatile boolean loadDeferred;
 
   @Override
   public Integer call()
@@ -137,6 +140,7 @@ public final class DemoCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     File policy = cluster.files.file(DemoFiles.POLICY).toFile();
     long loadedMs = policy.lastModified();
+    long previousMs = loadedMs;
     long readyMs = System.currentTimeMillis();
     output.show(access, Files.readAllLines(cluster.files.file("help.txt")));
     showIfInteractive(PROMPT);
@@ -144,11 +148,16 @@ public final class DemoCommand implements Callable<Integer> {
       DaemonThread.begin(() -> readCommands(cluster), "demo-prompt");
     }
     Thread loader = null;
-    while (cluster.isOpen()) {
+    while (cluster.isOpen() && !output.console.out().checkError()) {
       cluster.bootRequested();
       long savedMs = policy.lastModified();
-      if (savedMs != loadedMs && policy.length() > 0 && (loader == null || !loader.isAlive())) {
+      // An editor empties or removes the file for a moment, so it must be the same in two polls.
+      boolean saved = savedMs != loadedMs && savedMs == previousMs && policy.exists();
+      previousMs = savedMs;
+      if ((loader == null || !loader.isAlive())
+          && (saved || (loadDeferred && hasQuorum(cluster)))) {
         loadedMs = savedMs;
+        loadDeferred = false;
         loader = DaemonThread.begin(() -> load(cluster, policy), "demo-policy");
       }
       cluster
@@ -161,13 +170,26 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
+  private static boolean hasQuorum(DemoCluster cluster) {
+    return cluster.ask(Admin::state).filter(Reply.State::quorate).isPresent();
+  }
+
   private void load(DemoCluster cluster, File policy) {
     Consumer<String> report =
         text -> pending.add(new DemoEvents.Entry(System.currentTimeMillis(), "policy", text));
     report.accept("Loading policy.drl ...");
-    ProcessBuilder command = cluster.command("policy load " + policy).redirectErrorStream(true);
-    try (BufferedReader messages = command.start().inputReader(UTF_8)) {
-      messages.lines().map(line -> line.replaceFirst("^rulemaker: ", "")).forEach(report);
+    try {
+      Process command = cluster.command("policy load " + policy).redirectErrorStream(true).start();
+      try (BufferedReader messages = command.inputReader(UTF_8)) {
+        messages.lines().map(line -> line.replaceFirst("^rulemaker: ", "")).forEach(report);
+      }
+      int exitCode = command.onExit().join().exitValue();
+      loadDeferred = exitCode == ExitCodes.NOT_CONNECTED || exitCode == ExitCodes.NO_QUORUM;
+      if (loadDeferred) {
+        report.accept("The policy will be loaded when the cluster has quorum.");
+      } else if (exitCode != ExitCodes.OK) {
+        report.accept("Save the file to try again.");
+      }
     } catch (IOException e) {
       report.accept("Cannot run 'policy load': " + e.getMessage());
     }

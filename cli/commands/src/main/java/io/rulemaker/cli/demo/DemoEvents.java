@@ -5,6 +5,7 @@ import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +57,11 @@ final class DemoEvents {
       } else if (event.causes().isEmpty() && nowMs - atMs < CAUSE_TIMEOUT_MS) {
         entries.removeIf(entry -> entry.atMs() > atMs);
         break;
-      } else if (event.causes().isEmpty()) {
-        event.details().forEach(action -> entries.add(new Entry(atMs, "decision", action)));
+      } else {
+        // The bare actions of an explained decision count as reported: a member can lose its
+        // causes.
+        Collection<Entry> target = event.causes().isEmpty() ? entries : reported;
+        event.details().forEach(action -> target.add(new Entry(atMs, "decision", action)));
       }
       for (Cause cause : event.causes()) {
         entries.add(

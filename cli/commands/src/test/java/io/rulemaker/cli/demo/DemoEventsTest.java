@@ -26,6 +26,8 @@ class DemoEventsTest {
     assertEquals(List.of(), next(30, DECISION, later));
     assertEquals(List.of("web: Start ( n3 )  by rule", "n2 joined"), next(40, explained, later));
     assertEquals(List.of(), next(50, explained, later));
+    // A restarted member can have the decision without its causes.
+    assertEquals(List.of(), next(60_000, DECISION, later));
   }
 
   @Test

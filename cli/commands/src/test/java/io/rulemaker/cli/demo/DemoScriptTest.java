@@ -66,6 +66,13 @@ class DemoScriptTest {
   }
 
   @Test
+  void namesTheNodesForWhichColdStartWaits() throws IOException {
+    String output = shell("./rulemaker start n1 n3");
+    assertTrue(output.endsWith("To end the wait, run 'start n2'.\n"), output);
+    assertEquals("n2 is powered on.\n", shell("./rulemaker start n2"));
+  }
+
+  @Test
   void rejectsMissingNode() throws IOException {
     assertEquals(
         "Invalid node '': expected n1, n2 or n3.\n64\n", shell("./rulemaker fail; echo $?"));

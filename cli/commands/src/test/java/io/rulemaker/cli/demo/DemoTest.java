@@ -98,6 +98,37 @@ class DemoTest {
   }
 
   @Test
+  void loadsPolicyThatWasSavedWhileAllNodesWereOff() throws Exception {
+    try (TestDemo demo = new TestDemo("")) {
+      String web = awaitStart(demo);
+      demo.type("fail n1 n2 n3\n");
+      demo.await("All nodes are off");
+      demo.editPolicy("s/\"fast\",/\"slow\",/");
+      demo.await("will be loaded when");
+
+      demo.type("start n1 n2 n3\n");
+
+      demo.await("start web on n1");
+      assertEquals("n1", servedBy(web));
+      demo.type("\n");
+      demo.editPolicy("d");
+      demo.await("Loading policy.drl");
+    }
+  }
+
+  @Test
+  void endsWhenItsOutputIsClosed() throws Exception {
+    try (TestDemo demo = new TestDemo("--json | true")) {
+      demo.awaitThat("the nodes start", () -> !demo.processes("node.yaml").isEmpty());
+
+      demo.awaitExit();
+
+      assertEquals(List.of(), demo.processes("node.yaml"));
+      assertEquals(List.of(), demo.temporaryFiles());
+    }
+  }
+
+  @Test
   @Tag("long")
   void failsOverOnKafka() throws Exception {
     try (LocalBroker broker = new LocalBroker(directory, ChildJvm.testClassPath());
