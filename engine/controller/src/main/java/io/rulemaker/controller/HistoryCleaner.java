@@ -111,12 +111,16 @@ final class HistoryCleaner {
   }
 
   private boolean failed(NodeState state, String resource) {
-    // Check for a failed stop too, because the fail count and the last-failure entry may have
-    // expired while the resource was still not stopped.
+    // No later operation replaces a failed stop or a masked probe, so they can outlive the fail
+    // count and the last-failure entry.
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()
-            .anyMatch(operation -> isFailedStop(operation) || operation.isLastFailureOf(resource));
+            .anyMatch(
+                operation ->
+                    isFailedStop(operation)
+                        || operation.isMaskedProbe()
+                        || operation.isLastFailureOf(resource));
   }
 
   /** Returns the IDs of the primitives that make up a configured resource. */

@@ -12,6 +12,8 @@ import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the controller handles deleted resources, cleanups and rejected actions. */
 class CleanUpTest extends ControllerSteps {
@@ -47,6 +49,34 @@ class CleanUpTest extends ControllerSteps {
     assertFalse(started.contains("promote"), started.toString());
     answer(probe, OperationResult.done(ExitCode.PROMOTED));
     assertEquals("n2", open("demote", "db").node());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void startsResourceOnceTheParameterThatItsProbesRejectedIsFixed(int exitCode) {
+    cluster(false);
+    List.copyOf(open).forEach(probe -> answer(probe, OperationResult.done(exitCode)));
+    assertEquals(List.of(), open);
+
+    parameter("state", "/run/db");
+    run();
+
+    assertEquals(List.of("n1"), nodesWithMonitor());
+  }
+
+  @Test
+  void cleanupClearsFailedProbeThatHasNoLastFailureEntry() {
+    cluster(false);
+    List.copyOf(open).forEach(probe -> answer(probe, OperationResult.done(ExitCode.NOT_INSTALLED)));
+    controller
+        .cib()
+        .findAll(each -> "db_last_failure_0".equals(each.id()))
+        .forEach(Element::detach);
+
+    step(new Event.HistoryCleared(null, null, true));
+    run();
+
+    assertEquals(List.of("n1"), nodesWithMonitor());
   }
 
   @Test

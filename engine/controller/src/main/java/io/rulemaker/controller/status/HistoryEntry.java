@@ -50,6 +50,13 @@ public record HistoryEntry(Element xml) {
     return task() == task && magic().startsWith("0:0;");
   }
 
+  /** Returns whether this is a probe whose result bans the node until it is repeated (ST-28). */
+  public boolean isMaskedProbe() {
+    return task() == Task.MONITOR
+        && !isRecurring()
+        && (exitCode() == ExitCode.INVALID_PARAMETER || exitCode() == ExitCode.NOT_INSTALLED);
+  }
+
   /** Returns whether this entry is the one that retains the last failure of a resource. */
   public boolean isLastFailureOf(String resource) {
     return id().equals(resource + "_last_failure_0");

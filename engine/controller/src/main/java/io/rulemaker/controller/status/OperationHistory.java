@@ -60,7 +60,10 @@ public record OperationHistory(Element xml) {
     }
   }
 
-  /** Removes the last failure and the earlier result of its operation. Returns false if none. */
+  /**
+   * Removes the last failure and the earlier result of its operation. A masked probe is removed too
+   * if nothing else is known, so that it is repeated. Returns false if there is no failure.
+   */
   public boolean removeFailure() {
     HistoryEntry failure = entry(resource() + "_last_failure_0");
     if (failure != null) {
@@ -68,6 +71,9 @@ public record OperationHistory(Element xml) {
       HistoryEntry result = entry(failure.xml().get("operation_key"));
       if (result != null && result.isRecurring() && result.callId() < failure.callId()) {
         result.remove();
+      }
+      if (entries().stream().allMatch(HistoryEntry::isMaskedProbe)) {
+        entries().forEach(HistoryEntry::remove);
       }
     }
     return failure != null;
