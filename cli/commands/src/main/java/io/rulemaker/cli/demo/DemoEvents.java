@@ -58,8 +58,7 @@ final class DemoEvents {
         entries.removeIf(entry -> entry.atMs() > atMs);
         break;
       } else {
-        // The bare actions of an explained decision count as reported: a member can lose its
-        // causes.
+        // A member can lose the causes, so the bare actions count as reported with them.
         Collection<Entry> target = event.causes().isEmpty() ? entries : reported;
         event.details().forEach(action -> target.add(new Entry(atMs, "decision", action)));
       }

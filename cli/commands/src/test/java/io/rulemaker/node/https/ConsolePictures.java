@@ -39,7 +39,7 @@ class ConsolePictures {
       demo.await("start web on n3");
       capture(browser, "incidents", "incidents", ".incidents a", 300);
       String incident = browser.value("document.querySelector('.incidents a').hash").asText();
-      capture(browser, "incident", incident.substring(2), ".report", 900);
+      capture(browser, "incident", incident.substring(2), ".report", 940);
 
       demo.editPolicy("s/\"fast\",/\"slow\",/; s/200,/-1000000,/");
       demo.await("was loaded");
