@@ -103,6 +103,14 @@ final class ServiceTracker {
    * @param complete selects the nodes that hold nothing else
    */
   void holdersChanged(Predicate<String> complete, List<Holder> holders, long atMs) {
+    Set<Instance> held = instancesOf(holders);
+    held.forEach(states::held);
+    states.activeOn(complete).stream()
+        .filter(instance -> !held.contains(instance))
+        .forEach(instance -> states.stopped(instance, atMs, atMs));
+  }
+
+  private static Set<Instance> instancesOf(List<Holder> holders) {
     Set<Instance> held = new LinkedHashSet<>();
     for (Holder holder : holders) {
       if (holder.resource() != null) {
@@ -112,10 +120,7 @@ final class ServiceTracker {
         }
       }
     }
-    held.forEach(states::held);
-    states.activeOn(complete).stream()
-        .filter(instance -> !held.contains(instance))
-        .forEach(instance -> states.stopped(instance, atMs, atMs));
+    return held;
   }
 
   /** Interprets a result. An agent that cannot run shows nothing about a doubtful instance. */
@@ -179,7 +184,12 @@ final class ServiceTracker {
   }
 
   /** Records that a node has joined. It may have restarted before its absence was noticed. */
-  void joined(String node, long contactMs) {
+  void joined(String node, List<Holder> holders, long contactMs, long atMs) {
+    if (isAssumedDown(node)) {
+      instancesOf(holders).stream()
+          .filter(each -> each.node().equals(node))
+          .forEach(each -> retractAssumedOutage(each, atMs));
+    }
     absences.remove(node);
     unreported.remove(node);
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
@@ -205,7 +215,7 @@ final class ServiceTracker {
 
   private void restore(Instance instance, State state, long sinceSeconds, long atMs) {
     if (state == RUNNING) {
-      foundRunning(instance, atMs);
+      retractAssumedOutage(instance, atMs);
       states.runningSince(instance, sinceSeconds, atMs);
     } else {
       states.unknown(instance, atMs, atMs);
@@ -273,7 +283,7 @@ final class ServiceTracker {
     }
     if (state == RUNNING) {
       if (request.is(Task.MONITOR)) {
-        foundRunning(instance, toMs);
+        retractAssumedOutage(instance, toMs);
       }
       states.running(instance, toMs, request.recurring());
     } else if (request.is(Task.MONITOR)) {
@@ -286,8 +296,8 @@ final class ServiceTracker {
     }
   }
 
-  /** Handles an instance that is running although its node may have been assumed to be down. */
-  private void foundRunning(Instance instance, long atMs) {
+  /** Handles an instance that is running or held, although its node may have counted as down. */
+  private void retractAssumedOutage(Instance instance, long atMs) {
     if (!fencingEnabled && states.isActive(instance) && !states.isRunning(instance)) {
       states.retractDown(instance.service(), atMs);
     }

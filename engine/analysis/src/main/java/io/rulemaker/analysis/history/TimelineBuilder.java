@@ -274,7 +274,7 @@ public final class TimelineBuilder {
     }
     for (String node : change.joined()) {
       addEvent(atMs, Kind.NEWS, Code.NODE_JOINED, node, node + " joined");
-      services.joined(node, contactMs);
+      services.joined(node, change.holders(), contactMs, atMs);
     }
     for (String node : change.left()) {
       addEvent(atMs, Kind.NEWS, Code.NODE_LEFT, node, node + " left");

@@ -83,6 +83,22 @@ class NodeOutageTest extends TimelineScript {
   }
 
   @Test
+  void reportsUnknownStateIfNodeThatWasAssumedDownReturnsAsHolder() {
+    webRunsOn("s1");
+    disableFencing();
+    loss(60_000, "s1");
+    join(61_000, "s1", holder("s1"));
+    advanceTo(80_000);
+
+    assertEquals(List.of(), outages());
+    assertEquals(web("s1", "", 59_000, 60_000, 80_000), unknown());
+
+    operation(81_000, "probe", "web", "s1", 7, 10);
+
+    assertEquals(web("s1", "", 59_000, 60_000, 81_000), outages());
+  }
+
+  @Test
   void reportsNoOutageIfProbeFindsInstanceThatWasAssumedDown() {
     webRunsOn("s1");
     disableFencing();
