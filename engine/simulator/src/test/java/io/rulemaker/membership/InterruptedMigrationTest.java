@@ -133,19 +133,14 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
   }
 
   @Test
-  void targetLearnsTheMigratedDefinitionDespiteAChange() {
+  void migrationCompletesDespiteAChange() {
     start(migratableOn("a"));
-    String changed = migratableOn("c").replace("Dummy", "Dummy params state=other");
+    String changed = migratableOn("c").replace("meta", "meta target-role=Stopped");
 
     interruptMigration(migratableOn("c"), Task.MIGRATE_TO, changing(changed));
 
-    assertRunsOn("c");
-    assertEquals(List.of("monitor", "migrate_from", "stop", "start"), tasksOn("c"));
-    assertTrue(
-        cluster.performed.stream()
-            .map(PerformOperation::request)
-            .noneMatch(
-                each -> each.is(Task.MIGRATE_FROM) && each.parameters().containsKey("state")));
+    assertRunsOn();
+    assertEquals(List.of("monitor", "migrate_from", "stop"), tasksOn("c"));
   }
 
   @Test
@@ -242,6 +237,60 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
 
     assertFalse(tasksOn("a").contains("migrate_to"));
     assertRunsOn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Delay", "Dummy params state=other"})
+  void resourceIsRedefinedOnlyAfterItsMigrationIsResolved(String definition) {
+    start(migratableOn("a"));
+    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
+    configure(migratableOn("c"));
+    String changed = migratableOn("c").replace("Dummy", definition);
+
+    Reply reply = cluster.machine("b").answer(changeTo(changed).withOverrides(true, 0));
+    cluster.machine("a").powerOff();
+    cluster.run(60_000);
+
+    String reason = assertInstanceOf(Reply.Refused.class, reply).text();
+    assertTrue(reason.contains("live migration to c"), reason);
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(changeTo(changed)));
+    cluster.run(60_000);
+    assertRunsOn("c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rsc_template t Dummy params state=old\nprimitive db @t meta allow-migrate=true",
+        "primitive db Dummy meta allow-migrate=true\ngroup g db params state=old"
+      })
+  void inheritedParametersCannotChangeDuringMigration(String resources) {
+    start(resources + "\nlocation home db 100: a\n");
+    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
+    String moved = resources + "\nlocation home db 100: c\n";
+    configure(moved);
+
+    Reply reply = cluster.machine("b").answer(changeTo(moved.replace("=old", "=new")));
+
+    assertTrue(assertInstanceOf(Reply.Refused.class, reply).text().contains("live migration to c"));
+  }
+
+  @Test
+  void resourceIsNotMigratedWithParametersThatAreBeingReplaced() {
+    start(migratableOn("a"));
+    cluster.setDiskLatency(200);
+    configure(migratableOn("a") + "property stonith-enabled=false\n");
+    String changed = migratableOn("a").replace("Dummy", "Dummy params state=other");
+
+    cluster.machine("a").ask(changeTo(changed + "property stonith-enabled=false\n"));
+    submit(new Event.AttributeChanged("a", "standby", "true"));
+
+    assertRunsOn("c");
+    assertTrue(
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(each -> each.is(Task.MIGRATE_TO))
+            .allMatch(each -> each.parameters().containsKey("state")));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
@@ -40,6 +41,7 @@ import java.util.stream.Collectors;
 final class ActionDispatcher {
   private static final String NOT_REGISTERED =
       "the action was not dispatched: without quorum, its node cannot be recorded as active";
+  private static final String OUTDATED = "the cluster changed before the action was dispatched";
 
   private final LocalNode self;
   private final Outbox out;
@@ -104,7 +106,7 @@ final class ActionDispatcher {
             || term.heartbeats().isMigrationAcknowledgedBy(target.node()));
   }
 
-  /** A migration also waits for a change that deletes its resource, which will withdraw it. */
+  /** A migration also waits for a change that redefines its resource, which will withdraw it. */
   private boolean isListed(PerformOperation action) {
     return (!control.fences() || isCommitted(action))
         && ExclusionGuard.arrivalOf(action.request())
@@ -186,7 +188,15 @@ final class ActionDispatcher {
   }
 
   void sendIfAwaited(PerformOperation action) {
-    if (control.controller().isAwaitingResult(action)) {
+    if (!control.controller().isAwaitingResult(action)) {
+      return;
+    }
+    // The change for which a migration has waited may have redefined its resource.
+    if (action.request().is(Task.MIGRATE_TO) && control.controller().waits()) {
+      // Submit the result directly, because this can run outside a controller step.
+      Event result = action.finished(OperationResult.undelivered(OUTDATED));
+      term.whenLeaseValid(new LeaderWork.RunController(List.of(result)));
+    } else {
       control.restartTimeout(action);
       send(action);
     }
@@ -219,7 +229,7 @@ final class ActionDispatcher {
   /** Rejects all deferred actions because a new decision is due. */
   void withdrawDeferred() {
     for (PerformOperation action : registry.barrier().drainAll()) {
-      reject(action, "the cluster changed before the action was dispatched");
+      reject(action, OUTDATED);
     }
   }
 

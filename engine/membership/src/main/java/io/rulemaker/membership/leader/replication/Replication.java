@@ -260,10 +260,11 @@ public final class Replication {
         && (inProgress == null || Holder.read(inProgress.cib(), Holder.COMMITTED).contains(holder));
   }
 
-  /** Returns whether the committed CIB and any change in progress define a holder's resource. */
+  /** Returns whether a holder's resource is configured, and no change in progress redefines it. */
   public boolean staysConfigured(Holder holder) {
     return holder.isConfiguredIn(committed.cib())
-        && (inProgress == null || holder.isConfiguredIn(inProgress.cib()));
+        && (inProgress == null
+            || !DeletionCheck.redefines(holder, committed.cib(), inProgress.cib()));
   }
 
   /** Returns whether no other leader can currently write. */
