@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios;
 
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.simulator.Timing;
 import java.time.Instant;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.StepAction.UsePolicies;
 import io.rulemaker.scenarios.WrittenInvariants.Position;
-import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.simulator.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

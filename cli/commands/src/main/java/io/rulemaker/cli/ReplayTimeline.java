@@ -9,7 +9,7 @@ import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.recording.RecordingReader;
-import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.simulator.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

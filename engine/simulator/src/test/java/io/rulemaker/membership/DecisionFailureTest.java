@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.simulator.SimulatedPolicies;
+import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.Watcher;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.ScriptedCluster.Machine;
-import io.rulemaker.scenarios.virtual.ActualState.Service;
+import io.rulemaker.simulator.ActualState.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

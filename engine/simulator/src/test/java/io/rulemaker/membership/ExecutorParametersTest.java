@@ -14,7 +14,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
-import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.simulator.ActualState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

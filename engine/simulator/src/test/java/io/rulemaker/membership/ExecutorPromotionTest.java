@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.AgentFault;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
-import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.simulator.AgentFault;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

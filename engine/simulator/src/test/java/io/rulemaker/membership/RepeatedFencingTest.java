@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.simulator.AgentFault;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

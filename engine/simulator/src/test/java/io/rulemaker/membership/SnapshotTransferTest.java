@@ -13,7 +13,7 @@ import io.rulemaker.membership.MemberMessage.Hello;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.MemberMessage.Resync;
 import io.rulemaker.membership.MemberMessage.StatusScope;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

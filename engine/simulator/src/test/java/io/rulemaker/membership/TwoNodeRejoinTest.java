@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.membership.ScriptedCluster.Machine;
-import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.simulator.RandomChoices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

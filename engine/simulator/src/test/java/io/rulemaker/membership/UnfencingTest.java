@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.simulator.AgentFault;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

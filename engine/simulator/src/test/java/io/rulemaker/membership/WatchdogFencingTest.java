@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedMachine;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

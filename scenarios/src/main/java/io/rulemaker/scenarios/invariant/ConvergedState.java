@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.invariant;
 
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.StepAction;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -5,7 +5,7 @@ import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Invariant.Apart;
 import io.rulemaker.scenarios.Invariant.OnlyOn;
 import io.rulemaker.scenarios.Invariant.Together;
-import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.simulator.CibQueries;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

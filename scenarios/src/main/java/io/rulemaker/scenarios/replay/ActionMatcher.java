@@ -4,8 +4,8 @@ import static io.rulemaker.scenarios.ActionPattern.ANY;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scenarios.ActionPattern;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.CibQueries;
 import java.util.List;
 import java.util.stream.IntStream;
 

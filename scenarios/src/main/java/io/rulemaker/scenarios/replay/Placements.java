@@ -2,7 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.Element;
-import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.simulator.ActualState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

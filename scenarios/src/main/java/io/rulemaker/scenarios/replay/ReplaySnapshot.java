@@ -4,8 +4,8 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.invariant.ConvergedState;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.Optional;
 
 /**

@@ -26,7 +26,7 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.membership.Command;
-import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.simulator.CibQueries;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

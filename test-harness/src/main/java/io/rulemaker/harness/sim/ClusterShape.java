@@ -1,6 +1,6 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.simulator.RandomChoices;
 import java.util.Locale;
 
 /**

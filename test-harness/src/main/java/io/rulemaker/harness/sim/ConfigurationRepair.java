@@ -6,10 +6,10 @@ import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
-import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
+import io.rulemaker.simulator.CibQueries;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 

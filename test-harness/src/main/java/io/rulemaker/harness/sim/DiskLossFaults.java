@@ -3,9 +3,9 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.SimulatedNetwork;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedNetwork;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,11 +6,11 @@ import io.rulemaker.cib.ElementDecoder;
 import io.rulemaker.cib.ElementEncoder;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.simulator.InvariantViolation;
 
 /**
  * Runs the scheduler on an incrementally updated copy of the CIB, as a worker process does, and

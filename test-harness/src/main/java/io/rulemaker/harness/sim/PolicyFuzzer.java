@@ -1,6 +1,6 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.simulator.RandomChoices;
 import java.util.List;
 
 /** Generates random custom policies. Most policies compile, but some of them fail at run time. */

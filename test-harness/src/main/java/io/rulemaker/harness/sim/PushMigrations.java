@@ -4,10 +4,10 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.simulator.Watcher;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,8 +2,8 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
-import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

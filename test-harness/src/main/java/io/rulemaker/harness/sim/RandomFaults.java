@@ -1,10 +1,10 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
-import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

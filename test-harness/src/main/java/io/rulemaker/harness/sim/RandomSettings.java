@@ -1,8 +1,8 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.controller.QuorumCounter;
-import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.simulator.RandomChoices;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

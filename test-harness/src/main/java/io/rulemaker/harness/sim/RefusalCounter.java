@@ -2,9 +2,9 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.Watcher;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
-import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.simulator.RandomChoices;
 import java.util.List;
 
 /**

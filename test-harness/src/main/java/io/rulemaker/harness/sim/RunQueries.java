@@ -1,7 +1,7 @@
 package io.rulemaker.harness.sim;
 
-import static io.rulemaker.scenarios.virtual.CibQueries.isFenceDevice;
-import static io.rulemaker.scenarios.virtual.CibQueries.section;
+import static io.rulemaker.simulator.CibQueries.isFenceDevice;
+import static io.rulemaker.simulator.CibQueries.section;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;

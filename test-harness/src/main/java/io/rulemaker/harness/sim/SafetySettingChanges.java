@@ -1,8 +1,8 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.edit.ConfigurationEdit;
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 
 /**

@@ -6,8 +6,8 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 

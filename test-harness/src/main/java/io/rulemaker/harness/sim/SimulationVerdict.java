@@ -1,7 +1,7 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.InvariantViolation;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.InvariantViolation;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.Watcher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.controller.Members;
-import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.CibQueries;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 
 /**

@@ -5,7 +5,7 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.NodeState;
-import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.simulator.CibQueries;
 import java.util.Set;
 
 /** Determines from a CIB whether a resource is unmanaged, independently of the scheduler. */

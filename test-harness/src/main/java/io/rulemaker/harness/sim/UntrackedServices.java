@@ -3,8 +3,8 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.simulator.Watcher;
 
 /** Stops by hand the services that the operator has taken out of the cluster's control. */
 record UntrackedServices(VirtualCluster cluster, ServiceTruth truth) implements Watcher {

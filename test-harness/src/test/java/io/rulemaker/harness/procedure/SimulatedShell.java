@@ -6,7 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;

@@ -2,9 +2,9 @@ package io.rulemaker.harness.procedure;
 
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.AgentFault;
-import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.AgentFault;
+import io.rulemaker.simulator.Watcher;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -8,9 +8,9 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.Timing;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.Timing;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

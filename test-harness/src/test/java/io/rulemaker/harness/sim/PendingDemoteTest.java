@@ -8,10 +8,10 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.AgentFault;
-import io.rulemaker.scenarios.virtual.RandomChoices;
-import io.rulemaker.scenarios.virtual.Timing;
-import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.simulator.AgentFault;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.Timing;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

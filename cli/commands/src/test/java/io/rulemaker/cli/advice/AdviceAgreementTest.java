@@ -20,7 +20,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.StepAction;
-import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.simulator.Timing;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.replay.StepSource;
-import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.simulator.Timing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

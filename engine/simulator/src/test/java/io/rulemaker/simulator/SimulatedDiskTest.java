@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

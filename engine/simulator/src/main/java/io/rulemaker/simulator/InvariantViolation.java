@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 /** Thrown when a cluster invariant is violated. */
 public final class InvariantViolation extends RuntimeException {

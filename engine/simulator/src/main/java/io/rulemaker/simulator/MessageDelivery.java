@@ -1,10 +1,10 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.Traffic;
-import io.rulemaker.scenarios.virtual.SimulatedNetwork.Link;
+import io.rulemaker.simulator.SimulatedNetwork.Link;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,10 +1,10 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Traffic;
-import io.rulemaker.scenarios.virtual.SimulatedNetwork.Receiver;
+import io.rulemaker.simulator.SimulatedNetwork.Receiver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import static java.util.stream.Collectors.toCollection;
 

@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;

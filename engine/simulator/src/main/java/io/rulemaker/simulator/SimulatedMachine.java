@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.Element;

@@ -1,4 +1,4 @@
-package io.rulemaker.scenarios.virtual;
+package io.rulemaker.simulator;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
