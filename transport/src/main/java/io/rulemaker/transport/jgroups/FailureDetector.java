@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>Times are on a clock that stops while this process is stalled, so that a paused node does not
  * blame its peers. Thread-safe.
  */
-final class FailureDetector {
+public final class FailureDetector {
   private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
 
   /**
@@ -53,7 +53,7 @@ final class FailureDetector {
   private static final int TCP_DELAY_FACTOR = 4;
 
   /** One running instance of another node. */
-  interface Peer {
+  public interface Peer {
     /** Requests a heartbeat on all TCP connections, without blocking. */
     void requestHeartbeat();
 
@@ -65,7 +65,7 @@ final class FailureDetector {
   }
 
   /** Sends UDP heartbeats without blocking. */
-  interface Datagrams {
+  public interface Datagrams {
     void send(String node, InetSocketAddress destination, Heartbeat heartbeat);
   }
 
@@ -93,7 +93,8 @@ final class FailureDetector {
         Executors.newCachedThreadPool(task -> new DaemonThread(task, "failure-detector")));
   }
 
-  FailureDetector(
+  /** Creates a detector that reads the given monotonic clock, and has no threads of its own. */
+  public FailureDetector(
       int lossDetectionMs,
       Consumer<NearMiss> nearMissListener,
       Runnable linkListener,
@@ -116,7 +117,7 @@ final class FailureDetector {
     wakeUp = action;
   }
 
-  synchronized void setLossDetection(int ms) {
+  public synchronized void setLossDetection(int ms) {
     long nowMs = nowMs();
     if (ms < timeout.ms()) {
       // The silences so far result from the heartbeat intervals of the longer timeout.
@@ -156,7 +157,7 @@ final class FailureDetector {
    * @param pairId see {@link Heartbeat}
    * @param addresses the peer's address on each link that both nodes have, for display
    */
-  synchronized Watch watch(String node, long pairId, List<String> addresses, Peer peer) {
+  public synchronized Watch watch(String node, long pairId, List<String> addresses, Peer peer) {
     Watch watch = new Watch(node, pairId, addresses, peer);
     watches.add(watch);
     linksChanged = true;
@@ -164,7 +165,7 @@ final class FailureDetector {
   }
 
   /** Does the work that is due, and returns the time until the next call, in ms. */
-  long check(Datagrams out) {
+  public long check(Datagrams out) {
     List<Runnable> sends = new ArrayList<>();
     long delayMs;
     synchronized (this) {
@@ -188,7 +189,7 @@ final class FailureDetector {
   }
 
   /** Handles a datagram. The predicate tests whether a given node has written it. */
-  void receive(
+  public void receive(
       Heartbeat heartbeat, InetSocketAddress source, Predicate<String> isFrom, Datagrams out) {
     for (Watch watch : watches) {
       if (watch.pairId == heartbeat.pairId()
@@ -238,7 +239,7 @@ final class FailureDetector {
   }
 
   /** Receives the signs of life of one peer. */
-  final class Watch {
+  public final class Watch {
     private final String node;
     private final long pairId;
     private final Peer peer;
@@ -279,7 +280,7 @@ final class FailureDetector {
     }
 
     /** Sets the peer's UDP address on a link. By default, it is the source of its requests. */
-    void setDestination(int link, InetSocketAddress destination) {
+    public void setDestination(int link, InetSocketAddress destination) {
       synchronized (FailureDetector.this) {
         links.get(link).destination = destination;
         links.get(link).destinationIsFixed = true;
@@ -287,7 +288,7 @@ final class FailureDetector {
     }
 
     /** Records that this instance of the peer has sent something over TCP. */
-    void messageReceived() {
+    public void messageReceived() {
       synchronized (FailureDetector.this) {
         lastMessageMs = nowMs();
         signOfLife(lastMessageMs);
@@ -306,7 +307,7 @@ final class FailureDetector {
     }
 
     /** Records that the connection on a link works. Another instance may be using it. */
-    void dataReceived(int link) {
+    public void dataReceived(int link) {
       synchronized (FailureDetector.this) {
         if (link < links.size()) {
           links.get(link).lastTcpMs = nowMs();
@@ -342,7 +343,7 @@ final class FailureDetector {
       }
     }
 
-    void close() {
+    public void close() {
       synchronized (FailureDetector.this) {
         linksChanged |= watches.remove(this);
       }

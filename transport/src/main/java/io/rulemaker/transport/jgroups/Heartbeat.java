@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param response whether this is the response to a request
  * @param stampMs the time of the request on the requester's clock, which the response repeats
  */
-record Heartbeat(long pairId, int link, boolean response, long stampMs) {
+public record Heartbeat(long pairId, int link, boolean response, long stampMs) {
   private static final FormatVersion FORMAT = new FormatVersion("heartbeat", 1);
   private static final String PURPOSE = "heartbeat";
   private static final int BYTES = 3 + 2 * Long.BYTES;

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
  * Measures how long the brokers have been silent. Time during which this process did not run is not
  * attributed to them.
  */
-final class BrokerSilence {
+public final class BrokerSilence {
   /** The interval at which {@link #tick} must be called, by a thread that never blocks, in ms. */
-  static final long TICK_MS = 100;
+  public static final long TICK_MS = 100;
 
   private final LongSupplier clockMs;
   private long tickedMs;
@@ -19,13 +19,13 @@ final class BrokerSilence {
   private long stalledMs;
 
   /** Creates an instance that reads a monotonic clock. */
-  BrokerSilence(LongSupplier clockMs) {
+  public BrokerSilence(LongSupplier clockMs) {
     this.clockMs = clockMs;
     restart();
   }
 
   /** Starts measuring again, for a new connection. */
-  synchronized void restart() {
+  public synchronized void restart() {
     tickedMs = clockMs.getAsLong();
     heardMs = tickedMs;
     stalledMs = 0;
@@ -41,7 +41,7 @@ final class BrokerSilence {
   }
 
   /** Returns for how long this process has run without hearing from the brokers, in ms. */
-  synchronized long ms() {
+  public synchronized long ms() {
     tick();
     return tickedMs - heardMs - stalledMs;
   }

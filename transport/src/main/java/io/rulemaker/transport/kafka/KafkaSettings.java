@@ -127,10 +127,17 @@ public record KafkaSettings(
    * shorter loss detection time.
    */
   int heartbeatMs() {
+    return heartbeatMs(lossDetectionMs, executor);
+  }
+
+  /** Returns the interval between the heartbeats of a member or an executor, in ms. */
+  public static int heartbeatMs(int lossDetectionMs, boolean executor) {
     int memberMs = Math.min(lossDetectionMs / 8, MAX_HEARTBEAT_MS);
     // A silence begins with the last heartbeat before the disturbance.
     long spareMs =
-        silenceLimitMs() - new LossDetection(lossDetectionMs).toleratedMs() - RECOVERY_MS;
+        silenceLimitMs(lossDetectionMs)
+            - new LossDetection(lossDetectionMs).toleratedMs()
+            - RECOVERY_MS;
     return executor && spareMs >= 2 * memberMs ? 2 * memberMs : memberMs;
   }
 
@@ -138,7 +145,7 @@ public record KafkaSettings(
    * Returns how long a node or the brokers may be silent, in ms: the loss detection time, and one
    * lease in which the clients reconnect.
    */
-  static long silenceLimitMs(int lossDetectionMs) {
+  public static long silenceLimitMs(int lossDetectionMs) {
     return lossDetectionMs + new LossDetection(lossDetectionMs).leaseMs();
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * members. A broker outage does not count toward a node's loss detection time, and neither does a
  * grace period for reconnecting afterwards.
  */
-final class PresenceTracker {
+public final class PresenceTracker {
 
   /**
    * A heartbeat.
@@ -26,7 +26,7 @@ final class PresenceTracker {
    *     it to detect replays of records written before they started reading. The offset refers to
    *     the presence topic, or to the executors' topic for an executor that has joined.
    */
-  record Presence(
+  public record Presence(
       String node, String instance, long rank, boolean leaving, boolean executor, long after) {
     /** Returns whether another heartbeat differs only in {@link #after}. */
     boolean isSameStateAs(Presence other) {
@@ -43,12 +43,12 @@ final class PresenceTracker {
   private long clockPausedUntilMs;
   private boolean resumed;
 
-  PresenceTracker(int lossDetectionMs) {
+  public PresenceTracker(int lossDetectionMs) {
     this.lossDetectionMs = lossDetectionMs;
   }
 
   /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
-  void setLossDetectionMs(int ms) {
+  public void setLossDetectionMs(int ms) {
     if (ms > lossDetectionMs) {
       long lostAtMs = newestMs - limitMs();
       seen.replaceAll(
@@ -81,7 +81,7 @@ final class PresenceTracker {
   }
 
   /** Records a heartbeat, and returns the silence that it ends if that was a near miss. */
-  Optional<NearMiss> recordPresence(Presence presence, long offset, long brokerMs) {
+  public Optional<NearMiss> recordPresence(Presence presence, long offset, long brokerMs) {
     long atMs = advanceClock(brokerMs);
     Seen before = seen.get(presence.node());
     if (presence.leaving()) {
@@ -117,7 +117,7 @@ final class PresenceTracker {
   }
 
   /** Advances the clock to the broker timestamp of a record, without tracking its sender. */
-  void tick(long brokerMs) {
+  public void tick(long brokerMs) {
     advanceClock(brokerMs);
   }
 
@@ -146,7 +146,7 @@ final class PresenceTracker {
   }
 
   /** Returns the nodes that are present, in join order. */
-  List<String> members() {
+  public List<String> members() {
     return seen.entrySet().stream()
         .filter(entry -> entry.getValue().atMs() > newestMs - limitMs())
         .sorted(Comparator.comparingLong(entry -> entry.getValue().rank()))
@@ -155,13 +155,13 @@ final class PresenceTracker {
   }
 
   /** Returns a node's rank in the join order; negative if it is unknown. */
-  long rank(String node) {
+  public long rank(String node) {
     Seen known = seen.get(node);
     return known == null ? -1 : known.rank();
   }
 
   /** Returns the instance of a node; null if it was never seen. */
-  String instance(String node) {
+  public String instance(String node) {
     Seen known = seen.get(node);
     return known == null ? null : known.instance();
   }
