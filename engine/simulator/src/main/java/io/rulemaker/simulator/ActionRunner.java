@@ -82,7 +82,8 @@ final class ActionRunner {
   private DeviceFencer deviceFencer() {
     FenceAgents agents =
         new FenceAgents(
-            Path.of("/usr/sbin"), machine.cluster().fencer().agentHostFor(process::runWhenIdle));
+            Path.of("/usr/sbin"),
+            machine.cluster().fencer().agentHostFor(machine.name(), process::runWhenIdle));
     DeviceActions actions = new DeviceActions(agents, machine::nowMs);
     return new DeviceFencer(
         () ->

@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,9 @@ public final class ActualState {
 
   /** The start delays of the monitors that have not run yet. */
   private final Map<Key, Long> monitorDelaysMs = new HashMap<>();
+
+  /** The nodes that a device has fenced from the shared storage. A reboot does not change this. */
+  private final Set<String> withoutStorage = new HashSet<>();
 
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
@@ -174,7 +178,7 @@ public final class ActualState {
     boolean device = request.agent().standard().equals("stonith");
     if (!device && !request.meta().containsKey("clone_max")) {
       for (String node : nodesOf(request.resource())) {
-        if (!node.equals(request.node())) {
+        if (conflicts(request.node(), node)) {
           String text =
               "%s was started on %s while it was running on %s"
                   .formatted(request.resource(), request.node(), node);
@@ -189,13 +193,56 @@ public final class ActualState {
   private void checkPromoted(OperationRequest request) {
     String resource = InstanceIds.stripInstanceNumber(request.resource());
     Set<String> others = promotedNodesOf(resource);
-    others.remove(request.node());
-    if (others.size() >= Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"))) {
+    others.removeIf(other -> !conflicts(request.node(), other));
+    if (others.size() >= promotedMax(request)) {
       String text =
           "%s was promoted on %s while it was promoted on %s"
               .formatted(resource, request.node(), String.join(", ", others));
       violations.add(new Violation(text, resource, true));
     }
+  }
+
+  /** Returns whether two different nodes can both write to the shared storage. */
+  public boolean conflicts(String node, String other) {
+    return !node.equals(other) && canWrite(node) && canWrite(other);
+  }
+
+  /** Returns whether a node has access to the storage that all services share. */
+  public boolean canWrite(String node) {
+    return !withoutStorage.contains(node);
+  }
+
+  /** Fences a node from the storage. Its services keep running, but can do no harm. */
+  public void revokeStorage(String node) {
+    withoutStorage.add(node);
+  }
+
+  /**
+   * Unfences a node. Records a violation if it still runs a service that was recovered elsewhere.
+   */
+  public void grantStorage(String node) {
+    if (!withoutStorage.remove(node)) {
+      return;
+    }
+    for (String instance : servicesOn(node)) {
+      OperationRequest start = starts.get(new Key(node, instance));
+      boolean promoted = service(node, instance).promoted();
+      if (start != null && (promoted || !start.meta().containsKey("clone_max"))) {
+        String resource = InstanceIds.stripInstanceNumber(instance);
+        Set<String> writers = promoted ? promotedNodesOf(resource) : nodesOf(resource);
+        writers.removeAll(withoutStorage);
+        if (writers.size() > promotedMax(start)) {
+          String text =
+              "%s was unfenced, so %s can write to the storage from %s"
+                  .formatted(node, resource, String.join(" and ", writers));
+          violations.add(new Violation(text, resource, promoted));
+        }
+      }
+    }
+  }
+
+  private static int promotedMax(OperationRequest request) {
+    return Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
   }
 
   private void put(OperationRequest request, Service service) {
@@ -291,6 +338,11 @@ public final class ActualState {
   /** Injects an agent fault. */
   public void arm(AgentFault fault) {
     faults.add(0, fault);
+  }
+
+  /** Removes an agent fault that has no limit. */
+  public void disarm(AgentFault fault) {
+    faults.remove(fault);
   }
 
   /** Repairs services and agents. A null resource or node matches all resources or nodes. */

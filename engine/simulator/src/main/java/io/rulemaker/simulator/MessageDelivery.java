@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.Traffic;
 import io.rulemaker.simulator.SimulatedNetwork.Link;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -35,6 +36,10 @@ public final class MessageDelivery {
   private final Deque<Message> sent = new ArrayDeque<>();
   private final Map<String, Long> extraLatencyMs = new HashMap<>();
   private final Set<Class<? extends Message>> lostTypes = new HashSet<>();
+
+  /** The messages of each sender whose delivery is suspended, oldest first. */
+  private final Map<String, List<Runnable>> suspended = new HashMap<>();
+
   private int duplicatesPermille;
   private boolean acceptsUnknownSenders = true;
   private int dropPermille;
@@ -57,7 +62,14 @@ public final class MessageDelivery {
 
   /** Returns the longest time that a message and its response take, in ms. */
   long maxRoundTripMs() {
-    return 2 * slowestMs;
+    if (!suspended.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    long ms = slowestMs;
+    for (long extraMs : extraLatencyMs.values()) {
+      ms += extraMs;
+    }
+    return 2 * ms;
   }
 
   /** Sets whether services receive messages from senders outside their view; true by default. */
@@ -83,6 +95,18 @@ public final class MessageDelivery {
   /** Adds latency, in ms, to messages from and to a machine. */
   public void slow(String machine, long byMs) {
     extraLatencyMs.put(machine, byMs);
+  }
+
+  /**
+   * Delays the messages of a machine, including those in flight. They arrive even if it has failed.
+   */
+  public void suspend(String sender) {
+    suspended.putIfAbsent(sender, new ArrayList<>());
+  }
+
+  /** Delivers the messages that {@link #suspend} has delayed. */
+  public void resume(String sender) {
+    Optional.ofNullable(suspended.remove(sender)).ifPresent(late -> late.forEach(Runnable::run));
   }
 
   /** Returns the last retained operation that was sent to a member or an executor. */
@@ -119,6 +143,7 @@ public final class MessageDelivery {
           boolean reachable = acceptsUnknownSenders || to.sees(from);
           boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
           if (to.isAttached() && reachable && !lost && !lostTypes.contains(message.getClass())) {
+            to.tracker().handleMessage(from);
             to.deliver(
                 from,
                 Traffic.of(message),
@@ -144,20 +169,31 @@ public final class MessageDelivery {
     }
   }
 
+  /** Sends a datagram, which is never retransmitted, and may overtake messages. */
+  public void sendDatagram(Endpoint from, Endpoint to, Runnable arrival) {
+    if (!network.isCut(from.machine(), to.machine())
+        && !(dropPermille > 0 && random.permille(dropPermille))) {
+      time.after(latencyMs(from, to), arrival);
+    }
+  }
+
+  private long latencyMs(Endpoint from, Endpoint to) {
+    return random.messageLatencyMs(slowestMs)
+        + extraLatencyMs.getOrDefault(from.machine(), 0L)
+        + extraLatencyMs.getOrDefault(to.machine(), 0L);
+  }
+
   private void scheduleDelivery(Channel channel, Runnable delivery) {
-    long delayMs =
-        channel.from == channel.to
-            ? 0
-            : random.messageLatencyMs(slowestMs)
-                + extraLatencyMs.getOrDefault(channel.from.machine(), 0L)
-                + extraLatencyMs.getOrDefault(channel.to.machine(), 0L);
+    long delayMs = channel.from == channel.to ? 0 : latencyMs(channel.from, channel.to);
     long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(channel, 0L));
     lastArrivalMs.put(channel, arrivalMs);
     time.after(arrivalMs - time.nowMs(), () -> completeDelivery(channel, delivery));
   }
 
   private void completeDelivery(Channel channel, Runnable delivery) {
-    if (channel.from == channel.to
+    if (channel.from != channel.to && suspended.containsKey(channel.from.machine())) {
+      suspended.get(channel.from.machine()).add(() -> completeDelivery(channel, delivery));
+    } else if (channel.from == channel.to
         || !network.isCut(channel.from.machine(), channel.to.machine())) {
       delivery.run();
     } else if (channel.from.isAttached()

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -37,6 +38,9 @@ public final class SimulatedAgents implements AgentRunner {
   public static final class FaultRates {
     public int failures;
     public int hangs;
+
+    /** Returns how much longer than usual an operation takes, in ms. */
+    public ToLongFunction<OperationRequest> extraMs = request -> 0;
   }
 
   SimulatedAgents(SimulatedMachine machine, RandomChoices random) {
@@ -92,7 +96,10 @@ public final class SimulatedAgents implements AgentRunner {
     long durationMs =
         hangs
             ? request.timeoutMs()
-            : Math.min(random.operationMs(request.task()), request.timeoutMs());
+            : Math.min(
+                random.operationMs(request.task())
+                    + cluster.faultRates().extraMs.applyAsLong(request),
+                request.timeoutMs());
     // A cluster is not idle while an injected hang of a monitor has not timed out.
     int counted = request.recurring() && !(hangs && fault != null) ? 0 : 1;
     operationsInProgress += counted;
@@ -136,7 +143,7 @@ public final class SimulatedAgents implements AgentRunner {
       setScore.accept(exitCode == ExitCode.PROMOTED ? "10" : "5");
     } else if (exitCode == ExitCode.OK) {
       switch (request.type()) {
-        case START, DEMOTE -> setScore.accept("5");
+        case START, DEMOTE, MIGRATE_FROM -> setScore.accept("5");
         case PROMOTE -> setScore.accept("10");
         case STOP -> setScore.accept(null);
         default -> {} // Only role changes affect the score.

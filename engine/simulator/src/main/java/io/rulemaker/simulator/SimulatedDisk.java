@@ -27,6 +27,7 @@ public final class SimulatedDisk {
   private MemberDocument durable;
   private boolean full;
   private boolean failing;
+  private long normalLatencyMs;
   private long extraLatencyMs;
   private boolean busy;
 
@@ -84,7 +85,7 @@ public final class SimulatedDisk {
     return files.values().stream().mapToLong(content -> content.length).sum();
   }
 
-  /** Makes the disk reject all writes, or accept them again. */
+  /** Makes the disk reject all writes, as a read-only file system does, or accept them again. */
   public void setFailing(boolean failing) {
     this.failing = failing;
   }
@@ -95,6 +96,11 @@ public final class SimulatedDisk {
    */
   public void setFull(boolean full) {
     this.full = full;
+  }
+
+  /** Sets the latency of a write without a fault, in ms. */
+  public void setNormalLatency(long ms) {
+    normalLatencyMs = ms;
   }
 
   /** Adds latency to each write, in ms. */
@@ -123,7 +129,7 @@ public final class SimulatedDisk {
     busy = true;
     Write write = pending.peek();
     time.after(
-        random.skewedLow(1, 30) + extraLatencyMs,
+        random.skewedLow(1, 30) + normalLatencyMs + extraLatencyMs,
         () -> {
           if (pending.peek() != write) {
             return; // A crash has discarded this write in the meantime.

@@ -59,7 +59,7 @@ public final class SimulatedFenceDevices {
    * @param process runs a callback in that process: delayed if the process is paused, never if it
    *     has exited
    */
-  AgentHost agentHostFor(Consumer<Runnable> process) {
+  AgentHost agentHostFor(String host, Consumer<Runnable> process) {
     return new AgentHost() {
       @Override
       public boolean isProgram(Path path) {
@@ -68,13 +68,16 @@ public final class SimulatedFenceDevices {
 
       @Override
       public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-        runAgent(spec, process, outcome -> process.accept(() -> whenDone.accept(outcome)));
+        runAgent(host, spec, process, outcome -> process.accept(() -> whenDone.accept(outcome)));
       }
     };
   }
 
   private void runAgent(
-      ProcessSpec spec, Consumer<Runnable> process, Consumer<ProcessOutcome> whenDone) {
+      String host,
+      ProcessSpec spec,
+      Consumer<Runnable> process,
+      Consumer<ProcessOutcome> whenDone) {
     Map<String, String> input =
         spec.command().size() == 1 ? agentInput(spec) : pluginInput(spec.command());
     String action = input.get("action");
@@ -85,7 +88,8 @@ public final class SimulatedFenceDevices {
       case "status" -> whenDone.accept(exited(cluster.machine(target).isOn() ? 0 : STATUS_OFF, ""));
       case "on", "off", "reboot" -> {
         long delayMs = action.equals("on") ? 0 : Durations.intervalMs(input.get("delay"));
-        Runnable request = () -> switchPower(spec, action, target, delayMs, process, whenDone);
+        Runnable request =
+            () -> switchPower(host, spec, action, target, delayMs, process, whenDone);
         if (delayMs == 0) {
           request.run();
         } else {
@@ -134,6 +138,7 @@ public final class SimulatedFenceDevices {
    * agent is killed in the meantime.
    */
   private void switchPower(
+      String host,
       ProcessSpec spec,
       String action,
       String target,
@@ -150,7 +155,7 @@ public final class SimulatedFenceDevices {
     }
     Runnable effect =
         () -> {
-          ProcessOutcome outcome = apply(spec, action, target);
+          ProcessOutcome outcome = apply(host, spec, action, target);
           if (!timesOut) {
             cluster.time().after(replyMs, () -> whenDone.accept(outcome));
           }
@@ -158,8 +163,11 @@ public final class SimulatedFenceDevices {
     cluster.time().after(switchMs, usesReservations(spec) ? () -> process.accept(effect) : effect);
   }
 
-  private ProcessOutcome apply(ProcessSpec spec, String action, String target) {
+  private ProcessOutcome apply(String host, ProcessSpec spec, String action, String target) {
     keysRegistered |= action.equals("on");
+    if (!action.equals("on") && !cluster.actualState().canWrite(host)) {
+      return new ProcessOutcome(Ending.EXITED, 1, "", "this host cannot reach the storage", 0);
+    }
     if (usesReservations(spec) && !keysRegistered) {
       return new ProcessOutcome(Ending.EXITED, 1, "", "this host has not registered its key", 0);
     }
@@ -174,8 +182,22 @@ public final class SimulatedFenceDevices {
     }
     if (cutsPower) {
       cluster.switchPower(target, action);
+    } else {
+      switchStorage(target, action.equals("on"));
     }
     return exited(0, "");
+  }
+
+  private void switchStorage(String target, boolean on) {
+    cluster
+        .trace()
+        .log(target, () -> on ? "regains access to the storage" : "loses access to the storage");
+    if (on) {
+      cluster.actualState().grantStorage(target);
+    } else {
+      cluster.actualState().revokeStorage(target);
+      cluster.notifyWatchers(watcher -> watcher.fenced(target));
+    }
   }
 
   private static ProcessOutcome exited(int exitCode, String output) {
@@ -192,7 +214,7 @@ public final class SimulatedFenceDevices {
     confirmDelayMs = ms;
   }
 
-  /** Makes the devices leave their targets running, as storage fencing does. */
+  /** Makes the devices switch the access to the shared storage, and leave their targets running. */
   public void disablePowerSwitching() {
     cutsPower = false;
   }

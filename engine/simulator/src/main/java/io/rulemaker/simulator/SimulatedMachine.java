@@ -57,6 +57,7 @@ public final class SimulatedMachine {
   private boolean frozen;
   private int bootCount;
   private boolean broken;
+  private boolean needsReboot;
   private int powerLocks;
   private long localLossDetectionMs;
 
@@ -120,6 +121,11 @@ public final class SimulatedMachine {
       kill();
       start();
     }
+  }
+
+  /** Returns the quorum settings in this machine's node file. */
+  public QuorumCounter.Settings quorum() {
+    return quorum;
   }
 
   RandomChoices random() {
@@ -260,6 +266,11 @@ public final class SimulatedMachine {
     return () -> powerLocks--;
   }
 
+  /** Prevents the service from starting until the machine has rebooted. */
+  public void requireReboot() {
+    needsReboot = true;
+  }
+
   /** Powers on the machine without starting any process. */
   public void powerOn() {
     if (on || broken || powerLocks > 0) {
@@ -267,6 +278,7 @@ public final class SimulatedMachine {
     }
     on = true;
     bootCount++;
+    needsReboot = false;
     log(() -> "powered on");
     agents = new SimulatedAgents(this, random.split());
   }
@@ -312,7 +324,7 @@ public final class SimulatedMachine {
   }
 
   private void start(Function<MemberSettings, Participant> program) {
-    if (!on || frozen || serves()) {
+    if (!on || frozen || needsReboot || serves()) {
       return;
     }
     String instance = name + "-" + cluster.nextIncarnation(name);
@@ -331,6 +343,17 @@ public final class SimulatedMachine {
     if (votes && cluster.hasWatchdogs()) {
       service.startWatchdog();
     }
+  }
+
+  /**
+   * Boots a copy of this machine, as if a virtual machine were cloned. The copy has the same name
+   * and disk content, and is not one of the cluster's machines. End it with {@link #kill}.
+   */
+  public SimulatedMachine bootCopy() {
+    SimulatedMachine copy =
+        new SimulatedMachine(cluster, name, votes, quorum, disk.durable(), random.split());
+    cluster.boot(copy);
+    return copy;
   }
 
   /** Kills the service. Its resources keep running. */

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * The simulated network between the services. The network provides only the guarantees of {@link
@@ -31,6 +32,7 @@ public final class SimulatedNetwork {
   private final MessageDelivery delivery;
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final Set<String> frozenViews = new HashSet<>();
+  private Function<Endpoint, ViewTracker> trackers;
   private Endpoint transactionOwner;
   private Set<String> cutOff = Set.of();
   private boolean brokers;
@@ -59,6 +61,16 @@ public final class SimulatedNetwork {
     this.time = time;
     this.random = random;
     this.delivery = new MessageDelivery(this, time, random, trace);
+    this.trackers = end -> new TimedViewTracker(end, this, time, random);
+  }
+
+  /** Sets how the services that start from now on detect each other. */
+  public void setViewTrackers(Function<Endpoint, ViewTracker> factory) {
+    trackers = factory;
+  }
+
+  ViewTracker newTracker(Endpoint end) {
+    return trackers.apply(end);
   }
 
   /** Returns the component that delays, drops and duplicates messages. */
@@ -67,7 +79,7 @@ public final class SimulatedNetwork {
   }
 
   /** Returns the endpoints of the running services, oldest first. */
-  List<Endpoint> endpoints() {
+  public List<Endpoint> endpoints() {
     return endpoints;
   }
 
@@ -83,9 +95,8 @@ public final class SimulatedNetwork {
   void remove(Endpoint end, boolean graceful) {
     endpoints.remove(end);
     delivery.discardHeld(end);
-    for (Endpoint other : endpoints) {
-      other.detectChange(end, graceful ? random.between(1, 20) : other.lossDetectionMs());
-    }
+    end.tracker().handleExit(end, graceful);
+    endpoints.forEach(other -> other.tracker().handleExit(end, graceful));
   }
 
   /** Gives Kafka's transactional id to a new leader. */
@@ -125,7 +136,7 @@ public final class SimulatedNetwork {
     isolated.add(machine);
     for (Endpoint end : endpoints) {
       if (usesBrokers() && end.machine().equals(machine)) {
-        end.loseBrokers();
+        end.tracker().loseBrokers();
       }
     }
     scheduleReachabilityChecks();
@@ -143,7 +154,7 @@ public final class SimulatedNetwork {
       delivery.deliverHeld(new Link(machine, end.machine()));
       delivery.deliverHeld(new Link(end.machine(), machine));
       if (usesBrokers() && end.machine().equals(machine)) {
-        time.after(random.between(50, 900), end::checkBrokers);
+        time.after(random.between(50, 900), end.tracker()::checkBrokers);
       }
     }
     scheduleReachabilityChecks();
@@ -211,7 +222,8 @@ public final class SimulatedNetwork {
     return cutOff.contains(machine);
   }
 
-  boolean isIsolated(String machine) {
+  /** Returns whether a machine can reach neither other machines nor the brokers. */
+  public boolean isIsolated(String machine) {
     return isolated.contains(machine);
   }
 
@@ -279,6 +291,6 @@ public final class SimulatedNetwork {
 
   /** Makes each service detect, after a delay, which other services are reachable. */
   public void scheduleReachabilityChecks() {
-    endpoints.forEach(Endpoint::checkReachability);
+    endpoints.forEach(end -> end.tracker().checkReachability());
   }
 }

@@ -31,6 +31,10 @@ final class SimulatedProcess implements TaskTimer {
     return paused;
   }
 
+  boolean isStalled() {
+    return stalled;
+  }
+
   void setPaused(boolean paused) {
     this.paused = paused;
   }

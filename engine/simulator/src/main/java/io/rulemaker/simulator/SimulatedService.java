@@ -206,6 +206,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     process.runQueuedTasks();
   }
 
+  /** Returns whether the state machine is {@linkplain #stall stalled}. */
+  boolean isStalled() {
+    return process.isStalled();
+  }
+
   /** Kills the process. Its resources keep running. */
   public void kill() {
     exit(false);

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * disk, have high latency, and lose messages in either direction.
  */
 public final class SimulatedWitness {
+  private final VirtualCluster cluster;
   private final VirtualTime time;
   private final RandomChoices random;
   private final Trace trace;
@@ -33,10 +34,11 @@ public final class SimulatedWitness {
   private int diskGeneration;
   private long slowestMs = 20;
 
-  SimulatedWitness(VirtualTime time, RandomChoices random, Trace trace) {
-    this.time = time;
+  SimulatedWitness(VirtualCluster cluster, RandomChoices random) {
+    this.cluster = cluster;
+    this.time = cluster.time();
     this.random = random;
-    this.trace = trace;
+    this.trace = cluster.trace();
     wipeDisk();
     start();
   }
@@ -58,6 +60,7 @@ public final class SimulatedWitness {
     if (response.refusal() == null) {
       holders.put(Voters.witness(response.witness()), node);
     }
+    cluster.notifyWatchers(watcher -> watcher.witnessResponded(request, response));
     trace.log(
         "witness",
         () ->

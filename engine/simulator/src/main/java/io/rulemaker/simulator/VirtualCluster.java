@@ -22,7 +22,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A cluster of simulated machines, with the network, clock and services that they share. */
 public final class VirtualCluster {
@@ -93,7 +92,7 @@ public final class VirtualCluster {
     this.witness =
         CibQueries.property(cib, "witness") == null
             ? null
-            : new SimulatedWitness(time, random.split(), trace);
+            : new SimulatedWitness(this, random.split());
     for (String name : new TreeSet<>(quorum.members())) {
       MemberDocument document = new MemberDocument(0, 0, cib.copy());
       machines.add(new SimulatedMachine(this, name, true, quorum, document, random.split()));
@@ -140,7 +139,8 @@ public final class VirtualCluster {
    */
   public SimulatedMachine addMachine(String name) {
     Map<String, Integer> others = new TreeMap<>();
-    machines.forEach(other -> others.put(other.name(), 1));
+    machines.forEach(
+        other -> others.put(other.name(), quorum.votes().getOrDefault(other.name(), 1)));
     others.remove(name);
     QuorumCounter.Settings file =
         new QuorumCounter.Settings(
@@ -148,7 +148,7 @@ public final class VirtualCluster {
             false,
             quorum.waitForAll(),
             quorum.autoTieBreaker(),
-            null,
+            quorum.tieBreaker(),
             quorum.lastManStandingMs(),
             quorum.allowDownscale());
     SimulatedMachine machine = new SimulatedMachine(this, name, true, file, null, random.split());
@@ -309,10 +309,14 @@ public final class VirtualCluster {
 
   /** Returns a current or retired machine; throws IllegalArgumentException if there is none. */
   public SimulatedMachine machine(String name) {
-    return Stream.concat(all().stream(), retired.stream())
-        .filter(machine -> machine.name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown machine '" + name + "'"));
+    for (List<SimulatedMachine> group : List.of(machines, executors, retired)) {
+      for (SimulatedMachine machine : group) {
+        if (machine.name().equals(name)) {
+          return machine;
+        }
+      }
+    }
+    throw new IllegalArgumentException("unknown machine '" + name + "'");
   }
 
   /**
@@ -389,7 +393,10 @@ public final class VirtualCluster {
   private boolean areAllServicesRunning() {
     for (SimulatedMachine machine : all()) {
       // A member that cannot persist its vote in time counts as disconnected.
-      if (!machine.serves() || !machine.service().responds() || machine.disk().isFaulty()) {
+      if (!machine.serves()
+          || !machine.service().responds()
+          || machine.service().isStalled()
+          || machine.disk().isFaulty()) {
         return false;
       }
     }

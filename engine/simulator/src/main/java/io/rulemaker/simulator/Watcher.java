@@ -6,6 +6,8 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 
 /**
  * Receives the events of a {@link VirtualCluster}. An implementation may abort the simulation by
@@ -43,6 +45,9 @@ public interface Watcher {
 
   /** Called when a fencing request arrives at a member's fencer. */
   default void fencing(SimulatedService service, Effect.FenceNode action) {}
+
+  /** Called when the witness has responded. The response may still be lost. */
+  default void witnessResponded(WitnessVoteRequest request, WitnessVoteResponse response) {}
 
   /** Called when a resource agent is invoked. */
   default void called(String node, OperationRequest request) {}
