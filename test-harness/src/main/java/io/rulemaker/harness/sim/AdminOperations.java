@@ -148,6 +148,12 @@ final class AdminOperations {
   static final AdminOperation CHANGE_CLONE =
       define("DocumentChanges.replace clone", 2, t -> replace(RECLONE, t));
 
+  static final AdminOperation SET_PARAMETER =
+      define(
+          "ValueSet.set parameter",
+          2,
+          t -> ValueSet.PARAMETERS.set(t.service(), entry("number", t.number())));
+
   /** The change that the operator applies with an undo delay, and then confirms. */
   static final AdminOperation TENTATIVE_CHANGE =
       define(
@@ -206,9 +212,11 @@ final class AdminOperations {
     define(
         "NodeChanges.setTransientAttributes",
         2,
-        t ->
-            NodeChanges.setTransientAttributes(
-                t.node(), entry(t.random().pick(ConfigurationRepair.NODE_RESTRICTIONS), "true")));
+        t -> {
+          String name = t.random().pick(ConfigurationRepair.NODE_RESTRICTIONS);
+          return NodeChanges.setTransientAttributes(
+              t.node(), entry(name, name.startsWith("#health") ? "red" : "true"));
+        });
     define(
         "NodeChanges.setReportedAttributes",
         1,
@@ -264,6 +272,8 @@ final class AdminOperations {
   }
 
   private static void defineClusterOperations() {
+    property("stop-all-resources", "true");
+    property("symmetric-cluster", "false");
     define(
         "TicketChanges.of",
         1,

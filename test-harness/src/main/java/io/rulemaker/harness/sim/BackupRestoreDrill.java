@@ -10,7 +10,6 @@ import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -28,14 +27,8 @@ record BackupRestoreDrill(
     Consumer<String> converge) {
   private static final long TIMEOUT_MS = 120_000;
 
-  /** Runs the drill with a probability of 50% if the cluster has a witness, and 5% otherwise. */
-  void maybeRun() {
-    if (!random.percent(hasWitness() ? 50 : 5)) {
-      return;
-    }
-    cluster.pass(60_000); // Let the last scheduled faults end.
-    cluster.simulatedPolicies().recover();
-    converge.accept("before the backup");
+  /** Runs the drill. No fault may be active or scheduled. */
+  void run() {
     MemberDocument backup = cluster.leader().disk().durable();
     for (int i = 0; i < 2; i++) {
       SimulatedMachine leader = cluster.leader();
@@ -50,7 +43,7 @@ record BackupRestoreDrill(
       recover();
     }
     converge.accept("after all members were restored");
-    if (hasWitness()) {
+    if (hasWitness() && RunQueries.hasEqualVotes(cluster)) {
       failOverWithWitness();
     }
   }
@@ -98,9 +91,12 @@ record BackupRestoreDrill(
     WitnessVerdict reported = survivor.state().voting().witness();
     members.get(failed).setBroken(true);
     cluster.pass(15_000); // Give the survivor time to detect the failure.
-    await(
+    Deadlines.await(
+        cluster,
+        TIMEOUT_MS,
         () -> isQuorate(survivor),
-        survivor.name() + " has no quorum after the restore; its status reported " + reported);
+        () ->
+            survivor.name() + " has no quorum after the restore; its status reported " + reported);
     if (reported != WitnessVerdict.WOULD_GRANT) {
       throw new InvariantViolation(
           "the witness voted for " + survivor.name() + ", whose status reported " + reported);
@@ -112,15 +108,5 @@ record BackupRestoreDrill(
 
   private static boolean isQuorate(SimulatedMachine member) {
     return member.serves() && member.state().quorate();
-  }
-
-  private void await(BooleanSupplier condition, String violation) {
-    long deadlineMs = cluster.time().nowMs() + TIMEOUT_MS;
-    while (!condition.getAsBoolean()) {
-      if (cluster.time().nowMs() > deadlineMs) {
-        throw new InvariantViolation(violation);
-      }
-      cluster.pass(1_000);
-    }
   }
 }

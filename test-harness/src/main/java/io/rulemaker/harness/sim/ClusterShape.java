@@ -7,7 +7,7 @@ import java.util.Locale;
  * Restricts the clusters that a simulation generates. The seed determines everything else.
  *
  * @param witness whether every cluster has two members and a witness
- * @param executors whether every cluster has executors, and therefore no watchdog fencing
+ * @param executors whether every cluster has executors
  * @param bus the bus of every cluster; null for either
  */
 public record ClusterShape(boolean witness, boolean executors, Bus bus) {

@@ -21,18 +21,26 @@ import java.util.List;
  */
 record ConfigurationRepair(VirtualCluster cluster, Element initial) {
   /** The node attributes that keep resources off a node, or unmanaged. */
-  static final List<String> NODE_RESTRICTIONS = List.of("standby", "maintenance", "terminate");
+  static final List<String> NODE_RESTRICTIONS =
+      List.of("standby", "maintenance", "terminate", "#health-disk");
 
   private static final List<String> RESOURCE_RESTRICTIONS =
-      List.of("target-role", "is-managed", "maintenance", "requires");
+      List.of("target-role", "is-managed", "maintenance", "requires", "multiple-active");
   private static final List<String> PROPERTIES =
       List.of(
           "maintenance-mode",
-          "enable-startup-probes",
+          "stop-all-resources",
+          "symmetric-cluster",
           "stonith-max-attempts",
           "stonith-enabled",
           "stonith-watchdog-timeout",
           "witness");
+
+  /**
+   * The properties that may keep a resource stopped or unknown, even if they were set initially.
+   */
+  private static final List<String> RESTRICTING_PROPERTIES =
+      List.of("enable-startup-probes", "shutdown-lock", "stop-orphan-resources");
 
   /** Returns whether a CIB, including its status, has nothing left to undo. */
   boolean isComplete(Element cib) {
@@ -58,6 +66,14 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
         edit.property(name, value);
       }
     }
+    for (String name : RESTRICTING_PROPERTIES) {
+      if (options.pair("cluster_property_set", name) != null) {
+        edit.property(name, null);
+      }
+    }
+    edit.result()
+        .findAll(each -> each.get("id", "").startsWith(ServiceFaults.WINDOW))
+        .forEach(Element::detach);
     for (Element resource : edit.tree().resources()) {
       for (String name : RESOURCE_RESTRICTIONS) {
         if (NameValueBlocks.get(resource, "meta_attributes", name) != null) {

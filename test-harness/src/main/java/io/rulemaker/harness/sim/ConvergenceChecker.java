@@ -7,6 +7,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -301,7 +302,11 @@ final class ConvergenceChecker {
       }
       if (ResourceEdits.isPromotable(top)) {
         Set<String> promoted = actualState.promotedNodesOf(primitives.get(0).id());
-        if (promoted.size() != 1) {
+        int wanted =
+            Math.min(
+                instanceCount(top),
+                Integers.parse(NameValueBlocks.get(top, "meta_attributes", "promoted-max"), 1));
+        if (promoted.size() != wanted) {
           return top.id() + " is promoted on " + promoted;
         }
       }
@@ -393,7 +398,8 @@ final class ConvergenceChecker {
    * are legitimate, because moving one resource can make it worthwhile to move another in the next
    * decision. This method therefore simulates the leader's last decision on a copy of the CIB, and
    * expects the real and the simulated state to require the same actions. Extra restarts in the
-   * simulated state are ignored, because the simulation keeps the history of deleted resources.
+   * simulated state are ignored, because the simulation keeps the history of deleted resources. So
+   * are its unfencings, whose results it does not record.
    */
   private String findUnexplainedActions() {
     Reply.State state = leading();
@@ -404,7 +410,8 @@ final class ConvergenceChecker {
       List<String> more = new ArrayList<>(expected);
       more.removeAll(required);
       if (!expected.containsAll(required)
-          || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
+          || !more.stream()
+              .allMatch(one -> one.startsWith("Restart") || one.startsWith("Fence (on)"))) {
         return "Leader %s is idle, but its CIB requires %s; expected %s"
             .formatted(state.node(), required, expected);
       }

@@ -19,6 +19,7 @@ final class DiskLossFaults {
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final SafetyChecker safety;
+  private final RandomFaults faults;
   private final RandomChoices random;
   private SimulatedMachine victim;
   private MemberDocument backup;
@@ -31,10 +32,12 @@ final class DiskLossFaults {
       VirtualCluster cluster,
       SimulatedOperator operator,
       SafetyChecker safety,
+      RandomFaults faults,
       RandomChoices random) {
     this.cluster = cluster;
     this.operator = operator;
     this.safety = safety;
+    this.faults = faults;
     this.random = random;
   }
 
@@ -60,6 +63,7 @@ final class DiskLossFaults {
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();
     SimulatedMachine outdated = random.pick(others);
+    faults.record("power-loss " + outdated.name() + " before a disk loss");
     outdated.powerOff("power loss");
     Runnable restart = () -> later(1_000, () -> restartWithWipedDisk(others, outdated));
     later(random.between(0, 4_000), () -> operator.submitMarkerChange(restart));
@@ -80,7 +84,7 @@ final class DiskLossFaults {
     // or lowered expected votes, a committed change may exist on one disk only.
     if (others().stream().anyMatch(this::hasVictimsChanges)) {
       boolean wipe = random.percent(50);
-      cluster.trace().log(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
+      faults.record((wipe ? "wiped-disk " : "restored-disk ") + victim.name());
       victim.disk().replace(wipe ? null : backup.restored());
       diskWasLost = true;
       safety.handleDiskLoss(victim.name(), highestPromiseOfOthers());
@@ -105,11 +109,12 @@ final class DiskLossFaults {
 
   /**
    * Requests disaster recovery if the cluster is stuck long after a disk loss. Does nothing in
-   * clusters of three or more members with fixed votes, which must recover unaided.
+   * clusters of three or more members with fixed, equal votes, which must recover unaided.
    */
   void recoverIfStuck() {
     boolean fixedMajority =
         cluster.machines().size() >= 3
+            && RunQueries.hasEqualVotes(cluster)
             && cluster.quorum().lastManStandingMs() == 0
             && !cluster.quorum().allowDownscale();
     if (diskWasLost

@@ -1,12 +1,11 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.QuorumCounter;
-import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.membership.MemberInput;
-import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.InvariantViolation;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
  * with an election, and some clusters have already lost a member. A run is fully determined by its
  * seed.
  */
-public final class DisturbanceRun {
+public final class DisturbanceRun implements Watcher {
   private enum Kind {
     HOST_PAUSE,
     SERVICE_PAUSE,
@@ -50,35 +49,7 @@ public final class DisturbanceRun {
   private final LossDetection timeout;
   private final VirtualCluster cluster;
   private final List<String> history = new ArrayList<>();
-
-  /** Reports every effect on a resource or host as a violation. */
-  private static final class DisruptionChecker implements Watcher {
-    @Override
-    public void called(String node, OperationRequest request) {
-      if (!request.task().equals("monitor")) {
-        throw violation("%s ran %s of %s".formatted(node, request.task(), request.resource()));
-      }
-    }
-
-    @Override
-    public void fencing(SimulatedService service, Effect.FenceNode action) {
-      throw violation(action.request().target() + " was fenced");
-    }
-
-    @Override
-    public void poweredOff(String node) {
-      throw violation(node + " was reset");
-    }
-
-    @Override
-    public void left(String node, MemberOutput.Leave leave) {
-      throw violation(node + " left the cluster");
-    }
-
-    private static InvariantViolation violation(String what) {
-      return new InvariantViolation(what + " because of a brief disturbance");
-    }
-  }
+  private boolean hasElected;
 
   private DisturbanceRun(long seed, ClusterShape shape, Consumer<String> trace) {
     this.random = new RandomChoices(seed);
@@ -112,6 +83,9 @@ public final class DisturbanceRun {
     if (kafka) {
       cluster.network().useBrokers();
     }
+    if (seed % 2 == 0) {
+      ProductionDetectors.install(cluster, new RandomChoices(~seed));
+    }
     if (executors) {
       cluster.addExecutors(List.of("x1", "x2"), random.between(1_000, 60_000), random.split());
     }
@@ -137,7 +111,12 @@ public final class DisturbanceRun {
       lost.setBroken(true);
       cluster.pass(60_000 + 5 * timeout.ms());
     }
-    cluster.watch(new DisruptionChecker());
+    cluster.watch(this);
+    DisruptionChecker.run(
+        cluster, "a brief disturbance", () -> disturbRepeatedly(operator, degraded));
+  }
+
+  private void disturbRepeatedly(SimulatedOperator operator, boolean degraded) {
     for (int left = random.between(2, 6); left > 0; left--) {
       boolean elects = random.percent(20);
       disturb(elects);
@@ -148,6 +127,14 @@ public final class DisturbanceRun {
     cluster.pass(30_000 + 3 * timeout.ms());
     if (!degraded) {
       ConvergenceChecker.await(cluster, operator, "after the disturbances", () -> {});
+    }
+  }
+
+  /** A leader keeps its term through a disturbance, until the run makes it hand over. */
+  @Override
+  public void sent(SimulatedService service, Message message) {
+    if (message instanceof MemberMessage.Resign resignation && !hasElected) {
+      throw new InvariantViolation(service.node() + " resigned (" + resignation.reason() + ")");
     }
   }
 
@@ -171,6 +158,7 @@ public final class DisturbanceRun {
                 elects ? " during an election" : "");
     history.add(what);
     if (elects) {
+      hasElected = true;
       up.forEach(host -> host.service().take(new MemberInput.DeciderUnavailable("simulated")));
       cluster.pass(random.skewedLow(0, 100));
     }

@@ -10,6 +10,7 @@ import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +69,9 @@ public final class LivenessRun {
             votes, PolicySet.builtIn(), cib, SimulationRun.START_MS, random.split(), trace);
     if (shape.usesKafka(random)) {
       cluster.network().useBrokers();
+    }
+    if (seed % 2 == 0 && timeout.ms() >= KafkaSettings.MIN_LOSS_DETECTION_MS) {
+      ProductionDetectors.install(cluster, new RandomChoices(~seed));
     }
     core.addAll(cluster.machines());
     while (core.size() > (size == 2 ? 1 : size / 2 + 1)) {

@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Adds, removes and replaces members at random times, concurrently with other faults. */
 final class MembershipChanger {
@@ -58,10 +57,35 @@ final class MembershipChanger {
     return changes;
   }
 
-  /** Schedules {@code number} membership changes at random times within {@code withinMs}. */
-  void plan(int number, long withinMs) {
+  /**
+   * Schedules {@code number} membership changes at random times within {@code withinMs}. Most of
+   * them begin just before or after the loss of a member.
+   */
+  void plan(int number, long withinMs, RandomFaults faults) {
     for (int i = 0; i < number; i++) {
-      cluster.time().after(random.between(0, (int) withinMs), this::changeAny);
+      long atMs = random.between(0, (int) withinMs);
+      cluster
+          .time()
+          .after(
+              atMs,
+              () -> {
+                faults.record("membership change");
+                changeAny();
+              });
+      if (random.percent(65)) {
+        FaultKind kind =
+            random.pick(
+                List.of(
+                    FaultKind.ISOLATION,
+                    FaultKind.ISOLATION,
+                    FaultKind.POWER_LOSS,
+                    FaultKind.CLUSTER_RESTART));
+        cluster
+            .time()
+            .after(
+                Math.max(0, atMs + random.between(-8_000, 3_000)),
+                () -> faults.inject(kind, random.pick(cluster.machines())));
+      }
     }
   }
 
@@ -178,8 +202,7 @@ final class MembershipChanger {
         "remove " + machine.name(),
         new Command.RemoveMember(machine.name()),
         () -> {
-          Set<String> running = new TreeSet<>(cluster.actualState().servicesOn(machine.name()));
-          running.remove("fencing");
+          Set<String> running = RunQueries.servicesOn(cluster.actualState(), machine.name());
           if (!running.isEmpty()) {
             throw new InvariantViolation(
                 machine.name() + " is no longer a member, but still runs " + running);

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.SimulatedWitness;
@@ -87,19 +88,18 @@ final class NetworkFaults {
   }
 
   /** Cuts the path between a machine and another, randomly chosen machine. */
-  void cutPath(SimulatedMachine machine) {
+  void cutPath(SimulatedMachine machine, long forMs) {
     SimulatedMachine other = random.pick(cluster.all());
     if (other != machine) {
       log(machine.name() + " is disconnected from " + other.name());
-      long forMs = random.skewedLow(200, 30_000);
       cutBothWays(machine.name(), other.name(), forMs);
     }
   }
 
-  void cutOneWay(SimulatedMachine machine) {
+  void cutOneWay(SimulatedMachine machine, long forMs) {
     boolean mute = random.percent(50);
     log(machine.name() + (mute ? " cannot send" : " cannot receive"));
-    long forMs = random.skewedLow(200, 30_000);
+
     for (SimulatedMachine other : cluster.all()) {
       if (other != machine) {
         SimulatedMachine from = mute ? machine : other;
@@ -146,6 +146,35 @@ final class NetworkFaults {
     later(random.skewedLow(500, 20_000), () -> cluster.network().delivery().slowestMs(3));
   }
 
+  /** Delays the messages of a machine by up to three leases, for a time in ms. */
+  void slowDown(SimulatedMachine machine, long forMs) {
+    int leaseMs = (int) new LossDetection(cluster.lossDetectionMs()).leaseMs();
+    cluster.network().delivery().slow(machine.name(), random.between(50, 3 * leaseMs));
+    later(forMs, () -> cluster.network().delivery().slow(machine.name(), 0));
+  }
+
+  void delayMessages(SimulatedMachine sender, long forMs) {
+    cluster.network().delivery().suspend(sender.name());
+    later(forMs, () -> cluster.network().delivery().resume(sender.name()));
+  }
+
+  /** Lets the witness crash in a loop, usually while a machine can reach only the witness. */
+  void restartWitnessRepeatedly(SimulatedMachine machine, long forMs) {
+    if (random.percent(70)) {
+      isolate(machine, forMs);
+    }
+    for (long atMs = 0; atMs < forMs; atMs += random.between(500, 2_000)) {
+      later(
+          atMs,
+          () -> {
+            if (!ended) {
+              cluster.witness().stop();
+            }
+          });
+      later(atMs + random.between(10, 500), cluster.witness()::start);
+    }
+  }
+
   /** Repairs the network and the witness. */
   void end() {
     ended = true;
@@ -153,6 +182,8 @@ final class NetworkFaults {
     cluster.network().delivery().loses(0);
     cluster.network().delivery().setDuplicateRate(0);
     cluster.network().heal();
+    cluster.all().forEach(machine -> cluster.network().delivery().resume(machine.name()));
+    cluster.all().forEach(machine -> cluster.network().delivery().slow(machine.name(), 0));
     if (cluster.witness() != null) {
       cluster.witness().slowestMs(NORMAL_WITNESS_LATENCY_MS);
       cluster.machines().forEach(machine -> cluster.witness().heal(machine.name()));

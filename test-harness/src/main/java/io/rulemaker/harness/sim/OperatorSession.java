@@ -20,6 +20,7 @@ import static io.rulemaker.harness.sim.AdminOperations.RENAME;
 import static io.rulemaker.harness.sim.AdminOperations.RESOURCE_MAINTENANCE;
 import static io.rulemaker.harness.sim.AdminOperations.RESTORE;
 import static io.rulemaker.harness.sim.AdminOperations.RETYPE;
+import static io.rulemaker.harness.sim.AdminOperations.SET_PARAMETER;
 import static io.rulemaker.harness.sim.AdminOperations.SET_SHUTDOWN;
 import static io.rulemaker.harness.sim.AdminOperations.TENTATIVE_CHANGE;
 import static io.rulemaker.harness.sim.AdminOperations.UNMANAGE;
@@ -150,7 +151,7 @@ final class OperatorSession {
       pause(beginMs + offsetMs - cluster.time().nowMs());
       if (!isOver()) {
         chooseTargets();
-        runProcedure(random.between(0, 9));
+        runProcedure(random.between(0, 10));
       }
     }
     pause(durationMs);
@@ -176,11 +177,12 @@ final class OperatorSession {
   }
 
   private void runProcedure(int number) {
+    faults.record("operator procedure for " + service + " on " + machine.name());
     switch (number) {
       case 0, 1 -> handleLostNode();
       case 2 -> handleFailedStop();
-      case 3 -> stopServiceDuringMaintenance();
-      case 4 -> repeat(2, 3, RESTRUCTURING);
+      case 3, 4 -> stopServiceDuringMaintenance();
+      case 5, 6 -> repeat(2, 3, RESTRUCTURING);
       default -> administer();
     }
   }
@@ -227,6 +229,8 @@ final class OperatorSession {
   private void stopServiceDuringMaintenance() {
     AdminOperation unmanage = random.pick(UNMANAGING);
     perform(unmanage);
+    repeat(0, 2, List.of(SET_PARAMETER, SET_PARAMETER, RETYPE, REFRESH));
+    pause(random.between(0, 8_000));
     perform(LEAVE);
     pause(random.between(0, 4_000));
     repeat(0, 2, ERASING);

@@ -7,23 +7,32 @@ import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Decides whether a leader can have quorum, following votequorum(5). Counts the votes from the
  * stored attributes independently, so that it cannot share a defect with the production code.
+ *
+ * @param counts selects the voters that count, including witnesses
  */
-record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
-  private static final String WITNESS = "witness:";
+record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
+  static final String WITNESS = "witness:";
 
   /**
-   * Returns whether the members in a leader's view form a quorum under the configuration stored by
-   * at least one of them. The check is lenient because the oracle cannot tell which configuration
+   * Returns whether a leader's supporters form a quorum under the configuration stored by at least
+   * one member in its view. The check is lenient because the oracle cannot tell which configuration
    * is committed or whether {@code wait_for_all} applies.
    */
-  static boolean hasQuorum(SimulatedService leader) {
+  static boolean hasQuorum(SimulatedService leader, Predicate<String> supports) {
     VirtualCluster cluster = leader.machine().cluster();
-    QuorumOracle oracle = new QuorumOracle(cluster, leader);
+    QuorumOracle oracle =
+        new QuorumOracle(
+            cluster,
+            voter ->
+                supports.test(voter)
+                    && (!voter.startsWith(WITNESS)
+                        || cluster.witness().isHeldBy(voter, leader.node())));
     return cluster.machines().stream()
         .filter(machine -> leader.sees(machine.name()))
         .map(machine -> machine.disk().durable())
@@ -31,29 +40,73 @@ record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
   }
 
   private boolean hasQuorum(MemberDocument document) {
-    if (document == null || document.cib() == null) {
-      return false;
-    }
-    Element cib = document.cib();
+    return document != null
+        && document.cib() != null
+        && voterSets(document.cib()).stream()
+            .anyMatch(voters -> isQuorum(voters, hasTwoNodeOption(document.cib())));
+  }
+
+  /** Returns whether the voters that count are a quorum of both the old and the new voters. */
+  boolean hasJointQuorum(Element cib) {
+    return voterSets(cib).stream().allMatch(voters -> isQuorum(voters, hasTwoNodeOption(cib)));
+  }
+
+  /** Returns whether the voters that count would be a quorum after the removal of a member. */
+  boolean hasQuorumWithout(Element cib, String member) {
+    return voterSets(cib).stream()
+        .map(
+            voters ->
+                voters.stream()
+                    .filter(name -> !name.equals(member))
+                    .collect(Collectors.toCollection(TreeSet::new)))
+        .anyMatch(voters -> isQuorum(voters, isTwoNode(cib)));
+  }
+
+  /**
+   * Returns whether the voters that count are a quorum of the old voters of a change in progress.
+   */
+  boolean hasQuorumOfPreviousVoters(Element cib) {
+    return isQuorum(voterSets(cib).get(1), hasTwoNodeOption(cib));
+  }
+
+  /** Returns the voters of a CIB and, while they change, the previous ones. */
+  List<Set<String>> voterSets(Element cib) {
     List<String> list = words(cib.get("members"));
-    boolean twoNode = list.isEmpty() ? cluster.quorum().twoNode() : list.contains("two_node");
     Set<String> members = list.isEmpty() ? cluster.quorum().members() : memberNames(list);
     Set<String> voters = voters(cib.get("expected-voters"), members);
     String previous = cib.get("expected-voters-before");
-    return isQuorum(voters, twoNode)
-        || (previous != null && isQuorum(voters(previous, members), twoNode));
+    return previous == null ? List.of(voters) : List.of(voters, voters(previous, members));
+  }
+
+  /** Returns whether each of two members is a quorum by itself. */
+  boolean isTwoNode(Element cib) {
+    return hasTwoNodeOption(cib) && voterSets(cib).stream().anyMatch(QuorumOracle::isPair);
+  }
+
+  private static boolean isPair(Set<String> voters) {
+    return voters.size() == 2 && voters.stream().noneMatch(name -> name.startsWith(WITNESS));
+  }
+
+  /** The option is suspended while the list has a third member that is not new. */
+  private boolean hasTwoNodeOption(Element cib) {
+    List<String> list = words(cib.get("members"));
+    long established =
+        list.stream().filter(entry -> entry.contains("#") && !entry.contains("+=")).count();
+    return list.isEmpty()
+        ? cluster.quorum().twoNode()
+        : list.contains("two_node") && established <= 2;
   }
 
   private boolean isQuorum(Set<String> voters, boolean twoNode) {
     int expected = voters.stream().mapToInt(this::votes).sum();
-    int present = voters.stream().filter(this::isPresent).mapToInt(this::votes).sum();
+    int present = voters.stream().filter(counts).mapToInt(this::votes).sum();
     List<String> nodes = voters.stream().filter(name -> !name.startsWith(WITNESS)).toList();
-    if (twoNode && voters.size() == 2 && nodes.size() == 2) {
+    if (twoNode && isPair(voters)) {
       return present > 0;
     }
     if (2 * present == expected && cluster.quorum().autoTieBreaker() && !nodes.isEmpty()) {
       String configured = cluster.quorum().tieBreaker();
-      return isPresent(
+      return counts.test(
           configured != null && nodes.contains(configured) ? configured : nodes.get(0));
     }
     return 2 * present > expected;
@@ -61,12 +114,6 @@ record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
 
   private int votes(String voter) {
     return cluster.quorum().votes().getOrDefault(voter, 1);
-  }
-
-  private boolean isPresent(String voter) {
-    return voter.startsWith(WITNESS)
-        ? cluster.witness().isHeldBy(voter, leader.node())
-        : leader.sees(voter);
   }
 
   /** Parses an attribute that lists voters, in name order. Defaults to all members if null. */

@@ -1,5 +1,7 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
@@ -7,6 +9,7 @@ import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Injects random host, network, disk and agent faults into a simulated cluster. */
@@ -14,12 +17,14 @@ final class RandomFaults {
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
-  private final ServiceTruth truth;
+  private final ServiceFaults services;
   private final RandomChoices random;
   private final NetworkFaults network;
   private final long normalDecisionMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
-  private int faults;
+  private final List<String> history = new ArrayList<>();
+  private PresenceTopic brokers;
+  private boolean ended;
   private SimulatedMachine survivor;
 
   RandomFaults(
@@ -27,7 +32,7 @@ final class RandomFaults {
       SimulatedOperator operator,
       ServiceTruth truth,
       RandomChoices random) {
-    this.truth = truth;
+    this.services = new ServiceFaults(cluster, operator, truth, random);
     this.cluster = cluster;
     this.operator = operator;
     this.random = random;
@@ -38,7 +43,23 @@ final class RandomFaults {
   }
 
   int faults() {
-    return faults;
+    return history.size();
+  }
+
+  /** Returns the faults so far, each with its time in seconds. */
+  List<String> history() {
+    return history;
+  }
+
+  /** Adds a fault to the history and the trace. */
+  void record(String fault) {
+    log("fault", fault);
+    history.add(cluster.trace().sinceStartMs() / 1000 + " s " + fault);
+  }
+
+  /** Enables the faults of the broker's clock. */
+  void useBrokers(PresenceTopic topic) {
+    brokers = topic;
   }
 
   /** Exempts a machine from the faults that would end its service. It can still be partitioned. */
@@ -52,33 +73,39 @@ final class RandomFaults {
 
   /** Schedules a host fault that lasts until {@link #end}, a resource failure and a change. */
   void planOnOneHost(SimulatedMachine machine, long withinMs) {
-    faults += 2;
+
     HostFault.Kind kind = random.pick(List.of(HostFault.Kind.values()));
+    record(kind + " " + machine.name());
     hostFaults.add(HostFault.inject(kind, machine, random));
-    later(random.between(0, (int) withinMs), () -> breakService(random.pick(cluster.all())));
+    later(
+        random.between(0, (int) withinMs),
+        () -> inject(FaultKind.SERVICE_FAILURE, random.pick(cluster.all())));
     later(random.between(0, (int) withinMs), operator::moveRandomResource);
   }
 
-  /** Schedules {@code number} faults at random times within {@code withinMs}. */
+  /**
+   * Schedules {@code number} faults of a few kinds within {@code withinMs}. Faults interact only if
+   * they meet, so many follow the previous one closely, or affect the same machine.
+   */
   void plan(int number, long withinMs) {
-    if (random.percent(60)) {
+    if (random.percent(35)) {
       cluster.faultRates().failures = (int) random.skewedLow(0, 60);
       cluster.faultRates().hangs = (int) random.skewedLow(0, 10);
     }
+    List<FaultKind> kinds = FaultKind.swarm(this::isPossible, random);
+    SimulatedMachine favorite = victim();
+    long atMs = 0;
     for (int i = 0; i < number; i++) {
-      later(random.between(0, (int) withinMs), this::injectAny);
-    }
-    for (int i = random.between(0, 8); i > 0; i--) {
-      later(random.between(0, (int) withinMs), operator::issueRandomCommand);
-    }
-    if (random.percent(15)) {
-      later(random.between(0, (int) withinMs), this::crashInLoop);
-    }
-    if (!cluster.executors().isEmpty() && random.percent(40)) {
-      later(random.between(0, (int) withinMs), this::restartMembers);
-    }
-    if (!cluster.executors().isEmpty() && random.percent(40)) {
-      later(random.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
+      atMs =
+          random.percent(40)
+              ? atMs + random.skewedLow(0, 15_000)
+              : random.between(0, (int) withinMs);
+      later(
+          atMs % withinMs,
+          () -> inject(random.pick(kinds), random.percent(40) ? favorite : victim()));
+      if (random.percent(50)) {
+        later((atMs + random.skewedLow(0, 30_000)) % withinMs, operator::issueRandomCommand);
+      }
     }
   }
 
@@ -101,40 +128,143 @@ final class RandomFaults {
     }
   }
 
-  private void injectAny() {
-    faults++;
-    if (cluster.witness() != null && random.percent(30)) {
-      network.injectWitnessFault();
+  boolean isPossible(FaultKind kind) {
+    return switch (kind) {
+      case WITNESS_FAULT, WITNESS_RESTARTS -> cluster.witness() != null;
+      case BROKER_CLOCK_STEP -> brokers != null;
+      case DATE_RULE -> survivor == null; // A soak test would accumulate the rules.
+
+      case BROKEN_PATH, ONE_WAY_LOSS -> !cluster.network().usesBrokers();
+      default -> true;
+    };
+  }
+
+  /** Injects a fault for a random time, unless the faults have ended. */
+  void inject(FaultKind kind, SimulatedMachine machine) {
+    inject(kind, machine, "");
+  }
+
+  /** Injects a fault, and appends its occasion to the entry in the history. */
+  void inject(FaultKind kind, SimulatedMachine machine, String occasion) {
+    if (ended || !cluster.all().contains(machine)) {
       return;
     }
-    SimulatedMachine machine = victim();
-    switch (random.between(0, 32)) {
-      case 0, 1, 2 -> losePower(machine);
-      case 3, 4, 5 -> kill(machine);
-      case 6, 7 -> pause(machine);
-      case 8, 9 -> network.partition();
-      case 10 -> network.cutPath(machine);
-      case 11 -> network.cutOneWay(machine);
-      case 12 -> breakDisk(machine);
-      case 13 -> breakFencing(machine);
-      case 14 -> breakService(machine);
-      case 15 -> slowDownDecisions();
-      case 16, 17 -> changeAndLosePower();
-      case 18, 19 -> joinDuringIsolation();
-      case 20 -> restartLeaderAndIsolateNode();
-      case 21 -> shutDownAndIsolate();
-      case 22, 23 ->
+    record(kind + " " + machine.name() + occasion);
+    long forMs = durationMs();
+    switch (kind) {
+      case POWER_LOSS -> losePower(machine);
+      case KILL -> kill(machine);
+      case PAUSE, STALL -> pause(machine, kind == FaultKind.STALL, Math.min(forMs, 20_000));
+      case HOST_FREEZE -> inject(HostFault.Kind.HOST_FROZEN, machine, Math.min(forMs, 40_000));
+      case CRASH_LOOP -> crashInLoop(machine);
+      case CLOCK_STEP -> stepClock(machine);
+      case ISOLATION -> isolate(machine, forMs);
+      case PARTITION -> network.partition();
+      case BROKEN_PATH -> network.cutPath(machine, forMs);
+      case ONE_WAY_LOSS -> network.cutOneWay(machine, forMs);
+      case FLAPPING_LINK ->
+          inject(HostFault.Kind.FLAPPING_LINK, machine, random.between(5_000, 90_000));
+      case SLOW_LINK -> network.slowDown(machine, forMs);
+      case SLOW_NETWORK -> network.slowDown();
+      case NETWORK_OUTAGE -> network.disconnectAll();
+      case LATE_MESSAGES -> network.delayMessages(machine, Math.min(forMs, 20_000));
+      case WITNESS_FAULT -> network.injectWitnessFault();
+      case WITNESS_RESTARTS ->
+          network.restartWitnessRepeatedly(machine, random.between(5_000, 40_000));
+      case BROKER_CLOCK_STEP -> brokers.stepClock(random);
+      case FULL_DISK -> during(forMs, machine.disk()::setFull);
+      case READ_ONLY_DISK -> during(forMs, machine.disk()::setFailing);
+      case SLOW_DISK ->
+          during(
+              forMs, on -> machine.disk().setExtraLatency(on ? random.skewedLow(100, 6_000) : 0));
+      case BROKEN_FENCING -> breakFencing(machine);
+      case LATE_FENCING_RESULT -> confirmFencingLate();
+      case SERVICE_FAILURE -> services.breakService(machine);
+      case FAILING_MONITORS -> services.failMonitors(machine, random.between(10_000, 60_000));
+      case SLOW_OPERATIONS -> services.slowDownOperations(machine, forMs);
+      case DATE_RULE -> services.addDateRule(machine, forMs);
+      case SLOW_DECISIONS -> slowDownDecisions();
+      case FAILING_DECISIONS -> injectDecisionFailures();
+      case FAILING_POLICY ->
           cluster.install(
               random.pick(List.of("first.drl", "second.drl")),
               random.pick(List.of(DecisionOutcome.values())));
-      case 24 -> injectDecisionFailures();
-      case 25, 26, 27 ->
-          inject(HostFault.Kind.FLAPPING_LINK, machine, random.between(5_000, 90_000));
-      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, random.skewedLow(50, 40_000));
-      case 29 -> confirmFencingLate();
-      case 30 -> network.disconnectAll();
-      case 31 -> stepClock(machine);
-      default -> network.slowDown();
+      case RESIGNATION ->
+          Optional.ofNullable(cluster.leader())
+              .ifPresent(
+                  leader -> leader.service().take(new MemberInput.DeciderUnavailable("simulated")));
+      case POWER_LOSS_IN_CHANGE -> changeAndLosePower();
+      case JOIN_IN_ISOLATION -> joinDuringIsolation(machine);
+      case LEADER_RESTART -> restartLeaderAndIsolate(machine);
+      case ISOLATED_SHUTDOWN -> shutDownAndIsolate(machine);
+      case ISOLATED_LEADER -> failResourceAndPartitionLeader();
+      case CLUSTER_RESTART -> restartMembers(machine);
+      case ALTERNATING_OUTAGE -> alternateOutages(machine);
+      case GRACEFUL_RESTART -> restartGracefully(machine);
+    }
+  }
+
+  /**
+   * Delays the messages of a machine for longer than a lease, but less than the response timeout.
+   */
+  void delayBriefly(SimulatedMachine sender, String occasion) {
+    LossDetection timeout = new LossDetection(cluster.lossDetectionMs());
+    record(FaultKind.LATE_MESSAGES + " " + sender.name() + occasion);
+    network.delayMessages(
+        sender, random.between((int) timeout.leaseMs() * 3 / 2, (int) timeout.responseTimeoutMs()));
+  }
+
+  /** Returns a duration near a lease, near the loss detection time, or beyond a fencing, in ms. */
+  private long durationMs() {
+    LossDetection timeout = new LossDetection(cluster.lossDetectionMs());
+    return switch (random.between(0, 3)) {
+      case 0 -> random.between(50, 4 * (int) timeout.leaseMs());
+      case 1 -> random.between((int) timeout.ms() / 2, 2 * (int) timeout.responseTimeoutMs());
+      default -> random.between(15_000, 60_000);
+    };
+  }
+
+  private void during(long forMs, Consumer<Boolean> fault) {
+    fault.accept(true);
+    later(forMs, () -> fault.accept(false));
+  }
+
+  /** Disconnects a machine. Its services may need the network, and then fail too. */
+  private void isolate(SimulatedMachine machine, long forMs) {
+    inject(HostFault.Kind.ISOLATED, machine, forMs);
+    if (random.percent(40)) {
+      services.failMonitors(machine, forMs);
+    }
+  }
+
+  /** Lets a machine miss a change, and return just as the leader that made the change fails. */
+  private void alternateOutages(SimulatedMachine machine) {
+    long backMs = 2 * cluster.lossDetectionMs() + random.between(5_000, 15_000);
+    inject(
+        random.pick(List.of(HostFault.Kind.POWER_LOSS, HostFault.Kind.ISOLATED)), machine, backMs);
+    later(backMs - random.between(500, 4_000), () -> operator.submitMarkerChange(() -> {}));
+    later(
+        backMs,
+        () ->
+            cluster.machines().stream()
+                .filter(
+                    other ->
+                        other != machine
+                            && other != survivor
+                            && other.serves()
+                            && other.service().leads())
+                .forEach(
+                    leader ->
+                        inject(
+                            random.pick(List.of(FaultKind.POWER_LOSS, FaultKind.ISOLATION)),
+                            leader)));
+  }
+
+  /** Shuts a node down gracefully, and starts it again as soon as it has exited. */
+  private void restartGracefully(SimulatedMachine machine) {
+    operator.shutDown(machine);
+    for (long atMs = 0; atMs < 30_000; atMs += random.between(200, 4_000)) {
+      later(atMs, machine::start);
     }
   }
 
@@ -172,36 +302,18 @@ final class RandomFaults {
   }
 
   /** Makes a service crash repeatedly, usually while its node is isolated. */
-  private void crashInLoop() {
-    faults++;
-    SimulatedMachine machine = victim();
+  private void crashInLoop(SimulatedMachine machine) {
     long forMs = random.between(5_000, 60_000);
     if (random.percent(70)) {
-      network.isolate(machine, forMs);
+      isolate(machine, forMs);
     }
     inject(HostFault.Kind.CRASH_LOOP, machine, forMs);
   }
 
-  private void pause(SimulatedMachine machine) {
+  private void pause(SimulatedMachine machine, boolean onlyMember, long forMs) {
     SimulatedService service = machine.service();
     if (service != null) {
-      service.pause(true);
-      later(random.skewedLow(50, 20_000), () -> service.pause(false));
-    }
-  }
-
-  private void breakDisk(SimulatedMachine machine) {
-    if (random.percent(50)) {
-      long forMs = random.skewedLow(100, 20_000);
-      boolean full = forMs % 2 == 0;
-      Consumer<Boolean> fault = full ? machine.disk()::setFull : machine.disk()::setFailing;
-      log(machine.name(), full ? "the disk is full" : "the disk fails");
-      fault.accept(true);
-      later(forMs, () -> fault.accept(false));
-    } else {
-      log(machine.name(), "the disk is slow");
-      machine.disk().setExtraLatency(random.skewedLow(100, 3_000));
-      later(random.skewedLow(100, 20_000), () -> machine.disk().setExtraLatency(0));
+      during(forMs, onlyMember ? service::stall : service::pause);
     }
   }
 
@@ -224,26 +336,16 @@ final class RandomFaults {
 
   /** Makes a node unreachable for a time in ms. Its resources usually keep running. */
   void loseNode(SimulatedMachine machine, long forMs) {
-    faults++;
+    record("lost-node " + machine.name());
     switch (random.between(0, 5)) {
-      case 0, 1, 2 -> network.isolate(machine, forMs);
+      case 0, 1 -> network.isolate(machine, forMs);
+      case 2 -> isolate(machine, forMs);
       case 3 -> inject(HostFault.Kind.HOST_FROZEN, machine, forMs);
       case 4 -> {
         machine.kill();
         later(forMs, machine::start);
       }
       default -> losePower(machine);
-    }
-  }
-
-  private void breakService(SimulatedMachine machine) {
-    List<String> running = List.copyOf(cluster.actualState().servicesOn(machine.name()));
-    if (!running.isEmpty()) {
-      String service = random.pick(running);
-      int exitCode = random.percent(70) ? 7 : 1;
-      log(machine.name(), service + " fails with " + exitCode);
-      cluster.actualState().injectServiceFailure(service, machine.name(), exitCode);
-      truth.serviceFailed(machine.name(), service);
     }
   }
 
@@ -282,8 +384,7 @@ final class RandomFaults {
    * isolated. The leader is then restarted, and A is isolated just as B reconnects, so the
    * connected members may have no record that A joined.
    */
-  private void joinDuringIsolation() {
-    SimulatedMachine joins = victim();
+  private void joinDuringIsolation(SimulatedMachine joins) {
     SimulatedMachine misses = random.pick(cluster.all());
     if (joins == misses) {
       return;
@@ -306,18 +407,16 @@ final class RandomFaults {
   }
 
   /** Kills and restarts the leader, and isolates another node shortly afterwards. */
-  private void restartLeaderAndIsolateNode() {
-    SimulatedMachine other = random.pick(cluster.all());
+  private void restartLeaderAndIsolate(SimulatedMachine other) {
     restartLeader(other);
     later(random.skewedLow(0, 3_000), () -> network.isolate(other, random.skewedLow(200, 40_000)));
   }
 
   /**
-   * Restarts all members, which loses all their in-memory state. Executors keep running, and some
-   * of them are isolated.
+   * Restarts the members, which loses all their in-memory state. Executors keep running, and some
+   * of them are isolated. The given machine may keep running too.
    */
-  private void restartMembers() {
-    faults++;
+  private void restartMembers(SimulatedMachine machine) {
     for (SimulatedMachine executor : cluster.executors()) {
       if (random.percent(60)) {
         network.isolate(executor, random.skewedLow(500, 60_000));
@@ -325,7 +424,7 @@ final class RandomFaults {
     }
     boolean power = random.percent(30);
     for (SimulatedMachine member : cluster.machines()) {
-      if (member == survivor) {
+      if (member == survivor || (member == machine && random.percent(50))) {
         continue;
       }
       if (power) {
@@ -344,9 +443,8 @@ final class RandomFaults {
    * members never learn about. Some executors are disconnected from the leader shortly afterwards.
    */
   private void failResourceAndPartitionLeader() {
-    faults++;
-    breakService(random.pick(cluster.all()));
-    breakService(random.pick(cluster.all()));
+    services.breakService(random.pick(cluster.all()));
+    services.breakService(random.pick(cluster.all()));
     later(random.skewedLow(0, 10_000), network::partitionLeader);
   }
 
@@ -364,8 +462,7 @@ final class RandomFaults {
   }
 
   /** Requests a graceful shutdown of a node, and isolates the node up to 3 s later. */
-  private void shutDownAndIsolate() {
-    SimulatedMachine machine = victim();
+  private void shutDownAndIsolate(SimulatedMachine machine) {
     operator.shutDown(machine);
     later(
         random.skewedLow(0, 3_000), () -> network.isolate(machine, random.skewedLow(200, 20_000)));
@@ -384,6 +481,8 @@ final class RandomFaults {
     log("world", "all faults end");
     cluster.faultRates().failures = 0;
     cluster.faultRates().hangs = 0;
+    cluster.faultRates().extraMs = request -> 0;
+    ended = true;
     hostFaults.forEach(HostFault::repair);
     network.end();
     cluster.fencer().setExtraLatency(0);
@@ -398,6 +497,7 @@ final class RandomFaults {
       cluster.fencer().setBroken(machine.name(), false);
       if (machine.service() != null) {
         machine.service().pause(false);
+        machine.service().stall(false);
       }
     }
     restartStoppedNodes();

@@ -1,10 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FencingChanges;
 import io.rulemaker.admin.ResourceChanges;
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
@@ -22,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Blocks a resource in a healthy cluster, and clears the block only by following one of the
@@ -31,9 +30,6 @@ final class RemedyDrill {
   private static final int TIMEOUT_SECONDS = 180;
 
   private static final String RESOURCE = "drill";
-
-  /** How long the fault phase can still boot a machine or repair a device, and so end a block. */
-  private static final long PENDING_REPAIRS_MS = 60_000;
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
@@ -52,15 +48,22 @@ final class RemedyDrill {
     return accepted;
   }
 
-  /** Runs the drill in some of the clusters that can lose a member, and returns whether it ran. */
-  boolean maybeRun() {
-    if (cluster.machines().size() < 3
-        || cluster.hasWatchdogs()
-        || !cluster.fences()
-        || !random.percent(40)) {
-      return false;
-    }
-    cluster.pass(PENDING_REPAIRS_MS);
+  /** Returns whether any member may be lost, and the leader soon gives up on a broken device. */
+  static boolean appliesTo(RunOptions options) {
+    return Stream.of(
+                RunOption.VOTES,
+                RunOption.STONITH_WATCHDOG_TIMEOUT,
+                RunOption.PCMK_DELAY_BASE,
+                RunOption.PCMK_DELAY_MAX,
+                RunOption.PCMK_OFF_RETRIES,
+                RunOption.PCMK_REBOOT_RETRIES)
+            .noneMatch(options::has)
+        && "power".equals(options.get(RunOption.FENCE_DEVICE))
+        && !"INFINITY".equals(options.get(RunOption.STONITH_MAX_ATTEMPTS));
+  }
+
+  /** Runs the drill on a cluster with at least three members. */
+  void run() {
     target = random.pick(cluster.all());
     Contact contact = random.pick(List.of(Contact.LEFT, Contact.DOUBTFUL, Contact.LOST));
     edit(
@@ -94,7 +97,6 @@ final class RemedyDrill {
                 && cluster.actualState().nodesOf(RESOURCE).size() == 1);
     cluster.fencer().setBroken(target.name(), false);
     cluster.actualState().repair(RESOURCE, null);
-    return true;
   }
 
   private void block(Contact contact) {
@@ -113,7 +115,7 @@ final class RemedyDrill {
       for (String task : List.of("probe", "start", "stop")) {
         cluster
             .actualState()
-            .arm(new AgentFault(RESOURCE, target.name(), task, code, false, "", -1));
+            .arm(new AgentFault(RESOURCE, target.name(), task, code, false, "injected fault", -1));
       }
       apply(ResourceChanges.refresh(RESOURCE, null));
     }
@@ -169,15 +171,8 @@ final class RemedyDrill {
 
   private void apply(Change change) {
     await("an idle leader", this::isIdle);
-    try {
-      new Admin(
-              new SimulatedConnection(operator, new StoredVersions(), member()),
-              OperatorSession.CALLER)
-          .apply(change, OperatorSession.FORCED);
-    } catch (AdminException e) {
-      // A fencing can outlast the client's timeout. The drill checks the effect instead.
-      cluster.trace().log("operator", () -> "the command failed: " + e.getMessage());
-    }
+    // A fencing can outlast the client's timeout. The drill checks the effect instead.
+    SimulatedConnection.apply(operator, member(), change);
   }
 
   private SimulatedMachine member() {

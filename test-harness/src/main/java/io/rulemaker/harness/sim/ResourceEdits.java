@@ -25,7 +25,10 @@ final class ResourceEdits {
   enum Kind {
     /** Moves a primitive into or out of a group. */
     REGROUP,
-    /** Clones or unclones a primitive, or changes whether its clone is globally unique. */
+    /**
+     * Clones or unclones a primitive, or changes whether its clone is globally unique or
+     * promotable.
+     */
     RECLONE
   }
 
@@ -36,13 +39,19 @@ final class ResourceEdits {
     this.primitive = edit.tree().findResource(targets.service());
   }
 
-  /** Returns the edited configuration. In half of the edits, the service also moves. */
+  /**
+   * Returns the edited configuration. In half of the edits, the service also moves, and some change
+   * its agent.
+   */
   static Element apply(Kind kind, Targets targets) throws EditException {
     ResourceEdits edits = new ResourceEdits(targets);
     edits.edit.tree().resource(targets.service()); // Fails if the service was deleted.
     switch (kind) {
       case REGROUP -> edits.regroup();
       case RECLONE -> edits.reclone();
+    }
+    if (edits.random.percent(30)) {
+      edits.primitive.set("type", "Type" + targets.number());
     }
     String node = targets.anyNode();
     if (targets.coin() && RunQueries.hasNode(targets.cib(), node)) {
@@ -78,11 +87,28 @@ final class ResourceEdits {
       moveInto(clone);
       edit.meta(clone.id(), UNIQUE, Boolean.toString(random.percent(60)));
       edit.meta(clone.id(), "clone-max", random.pick(List.of("1", "1", "2")));
-    } else if (isPromotable(parent) || random.percent(70)) {
+    } else if (isPromotable(parent) || random.percent(40)) {
       edit.delete(parent.id());
     } else {
       boolean unique = "true".equals(NameValueBlocks.get(parent, META, UNIQUE));
       edit.meta(parent.id(), UNIQUE, Boolean.toString(!unique));
+      if (random.percent(40)) {
+        makePromotable(parent);
+      }
+    }
+  }
+
+  /** A promotable clone needs another agent, and a monitor for the promoted role. */
+  private void makePromotable(Element clone) throws EditException {
+    edit.meta(clone.id(), "promotable", "true");
+    Element operations =
+        primitive.set("type", "Stateful" + random.between(1, 1_000)).getOrCreateChild("operations");
+    if (operations.child("op", "role", "Promoted") == null) {
+      operations
+          .add("op", edit.tree().unusedId(primitive.id() + "-promoted"))
+          .set("name", "monitor")
+          .set("interval", "11s")
+          .set("role", "Promoted");
     }
   }
 

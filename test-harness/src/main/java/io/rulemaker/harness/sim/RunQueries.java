@@ -6,6 +6,13 @@ import static io.rulemaker.simulator.CibQueries.section;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,5 +77,33 @@ public final class RunQueries {
   public static String text(Element cib) {
     Element configuration = cib.child("configuration");
     return configuration == null ? "" : CibWriter.write(configuration);
+  }
+
+  /** Returns whether a service acts as a leader with quorum. */
+  static boolean claimsQuorum(SimulatedService service) {
+    return service.workingCib().map(cib -> Booleans.isTrue(cib.get("have-quorum"))).orElse(false);
+  }
+
+  /**
+   * Returns the command that an input carries, from a client or another node; null if it has none.
+   */
+  static Command commandIn(MemberInput input) {
+    if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.ForwardRequest forwarded) {
+      return forwarded.command();
+    }
+    return input instanceof MemberInput.ClientRequest request ? request.command() : null;
+  }
+
+  /** Returns the instances on a node that can write to the storage. A fence device cannot. */
+  static Set<String> servicesOn(ActualState actual, String node) {
+    Set<String> running = actual.servicesOn(node);
+    running.removeIf(name -> name.equals("fencing") || !actual.canWrite(node));
+    return running;
+  }
+
+  /** Returns whether each member has one vote, so that the quorum depends on no single one. */
+  static boolean hasEqualVotes(VirtualCluster cluster) {
+    return cluster.quorum().votes().values().stream().allMatch(votes -> votes == 1);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
@@ -93,8 +94,13 @@ class SafetyChecker implements Watcher {
 
   /** Creates a checker and attaches it to a cluster. */
   static SafetyChecker watch(VirtualCluster cluster) {
+    return watch(cluster, cluster.fences());
+  }
+
+  /** Attaches a checker to a cluster whose services may not all wait for fencing. */
+  static SafetyChecker watch(VirtualCluster cluster, boolean fencing) {
     SafetyChecker safety =
-        new SafetyChecker(cluster.actualState(), cluster.fences(), cluster::isFullyConnected);
+        new SafetyChecker(cluster.actualState(), fencing, cluster::isFullyConnected);
     cluster.watch(safety);
     return safety;
   }
@@ -195,7 +201,8 @@ class SafetyChecker implements Watcher {
   public void sent(SimulatedService service, Message message) {
     if (message instanceof Effect.PerformOperation action
         && NEEDS_QUORUM.contains(action.request().task())
-        && !isFrozenRecovery(service, action.request())) {
+        && !isFrozenRecovery(service, action.request())
+        && !requiresNothing(service, action.request())) {
       needsQuorum(service, action.request().key() + " on " + action.node());
     } else if (message instanceof Effect.FenceNode action
         && action.key().transition() >= 0 // An operator can fence without quorum.
@@ -222,7 +229,9 @@ class SafetyChecker implements Watcher {
   }
 
   private static void needsQuorum(SimulatedService service, String what) {
-    if (!QuorumOracle.hasQuorum(service) && !policy(service).equals("ignore")) {
+    if (!QuorumOracle.hasQuorum(
+            service, voter -> service.sees(voter) || voter.startsWith(QuorumOracle.WITNESS))
+        && !policy(service).equals("ignore")) {
       throw new InvariantViolation(service.instance() + " dispatched " + what + " without quorum");
     }
   }
@@ -236,6 +245,17 @@ class SafetyChecker implements Watcher {
     boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
     return (policy(leader).equals("freeze") || (policy(leader).equals("demote") && demotable))
         && activeAtDecision.getOrDefault(leader.node(), Set.of()).contains(primitive(request));
+  }
+
+  /** Returns whether a resource may start without quorum (guarantee 4). */
+  static boolean requiresNothing(SimulatedService leader, OperationRequest request) {
+    return leader.lastInput() != null
+        && leader.lastInput().cib().child("configuration").descendants("primitive").stream()
+            .anyMatch(
+                each ->
+                    each.id().equals(primitive(request))
+                        && "nothing"
+                            .equals(NameValueBlocks.get(each, "meta_attributes", "requires")));
   }
 
   private static String primitive(OperationRequest request) {
@@ -259,10 +279,11 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      // Do not forget the earlier nodes of clones and fence devices, which may still be active
-      // there.
+      // Do not forget the earlier nodes of clones and fence devices, or nodes that are fenced
+      // from the storage, because the resource may still be active there.
       if (isSingleton(request)) {
-        nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
+        Set<String> holders = mayRun.getOrDefault(request.resource(), Set.of());
+        nodes.removeIf(node -> !holders.contains(node) && actualState.canWrite(node));
       }
       nodes.add(request.node());
     }
@@ -319,7 +340,7 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) && isSingleton(request) && !leadersOnly) {
       Set<String> others = mayRun.computeIfAbsent(request.resource(), r -> new TreeSet<>());
       for (String other : others) {
-        if (fencing && !other.equals(node) && unconfirmed.contains(other)) {
+        if (fencing && actualState.conflicts(node, other) && unconfirmed.contains(other)) {
           throw new InvariantViolation(
               "%s was started on %s before its previous node %s was confirmed as fenced"
                   .formatted(request.resource(), node, other));
@@ -334,7 +355,7 @@ class SafetyChecker implements Watcher {
   /** Checks that a start neither exceeds clone-max nor duplicates a globally unique instance. */
   private void checkInstanceCount(String node, OperationRequest request) {
     Set<String> others = actualState.nodesOf(primitive(request));
-    others.remove(node);
+    others.removeIf(other -> !actualState.conflicts(node, other));
     if (others.size() < Integers.parse(request.meta().get("clone_max"), Integer.MAX_VALUE)) {
       boolean unique = !request.resource().equals(primitive(request));
       others.removeIf(other -> !unique || actualState.service(other, request.resource()) == null);
@@ -399,8 +420,7 @@ class SafetyChecker implements Watcher {
   /** Checks that a service that reports a graceful shutdown leaves no managed resources. */
   @Override
   public void left(String node, MemberOutput.Leave leave) {
-    Set<String> running = new TreeSet<>(actualState.servicesOn(node));
-    running.remove("fencing");
+    Set<String> running = RunQueries.servicesOn(actualState, node);
     running.removeAll(unmanagedAtShutdown.getOrDefault(node, Set.of()));
     unmanagedAtShutdown.remove(node);
     if (leave.clean() && !running.isEmpty() && !leadersOnly) {

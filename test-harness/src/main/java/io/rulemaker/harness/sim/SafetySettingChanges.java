@@ -11,7 +11,7 @@ import java.util.List;
  * cluster that began without it.
  */
 record SafetySettingChanges(
-    VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
+    VirtualCluster cluster, SimulatedOperator operator, RandomFaults faults, RandomChoices random) {
 
   /** Schedules changes within a period in ms, in a quarter of the runs. */
   void plan(long withinMs) {
@@ -21,6 +21,7 @@ record SafetySettingChanges(
   }
 
   private void changeAny() {
+    faults.record("change of a safety setting");
     if (!cluster.fences() && random.percent(60)) {
       boolean enabled = random.percent(70);
       operator.edit("stonith-enabled=" + enabled, edit -> setFencing(edit, enabled));

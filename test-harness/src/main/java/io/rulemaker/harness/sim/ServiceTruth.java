@@ -189,7 +189,8 @@ final class ServiceTruth implements Watcher {
   private void sample(String service, String node, boolean up) {
     if (changing.getOrDefault(List.of(service, node), 0) == 0) {
       State down = cannotReport(node) ? State.EITHER : State.DOWN;
-      set(service, node, up ? State.UP : down);
+      State running = cluster.actualState().canWrite(node) ? State.UP : State.EITHER;
+      set(service, node, up ? running : down);
     }
   }
 
@@ -243,6 +244,10 @@ final class ServiceTruth implements Watcher {
   @Override
   public void fenced(String node) {
     unreleased.values().forEach(nodes -> nodes.remove(node));
+    if (!cluster.actualState().canWrite(node)) {
+      // Without its storage, a service is useless even though its process is running.
+      cluster.actualState().servicesOn(node).forEach(instance -> serviceFailed(node, instance));
+    }
     detectSilentFailures(node);
   }
 

@@ -2,6 +2,9 @@ package io.rulemaker.harness.sim;
 
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
@@ -37,6 +40,18 @@ final class SimulatedConnection implements LiveConnection {
     this.operator = operator;
     this.versions = versions;
     this.member = member;
+  }
+
+  /** Forces a change through a member, and returns whether the cluster has acknowledged it. */
+  static boolean apply(SimulatedOperator operator, SimulatedMachine member, Change change) {
+    SimulatedConnection connection =
+        new SimulatedConnection(operator, new StoredVersions(), member);
+    try {
+      new Admin(connection, OperatorSession.CALLER).apply(change, OperatorSession.FORCED);
+    } catch (AdminException e) {
+      member.cluster().trace().log("operator", () -> "the command failed: " + e.getMessage());
+    }
+    return connection.wasAccepted();
   }
 
   /** Returns whether the cluster has acknowledged a command other than a query. */

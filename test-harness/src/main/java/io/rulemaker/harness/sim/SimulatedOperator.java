@@ -18,7 +18,9 @@ import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.TraceFormatter;
 import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +40,7 @@ final class SimulatedOperator {
   private final RandomChoices random;
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
+  private Consumer<String> acknowledgementCheck = marker -> {};
   private int changes;
   private int denials;
   private int loads;
@@ -76,6 +79,11 @@ final class SimulatedOperator {
   /** Makes the operator never shut down a machine. */
   void spare(SimulatedMachine machine) {
     spared = machine;
+  }
+
+  /** Sets the check that receives the marker of each change as soon as it is acknowledged. */
+  void checkAcknowledgements(Consumer<String> check) {
+    acknowledgementCheck = check;
   }
 
   /** Returns the markers of all changes that were acknowledged. */
@@ -163,8 +171,10 @@ final class SimulatedOperator {
         });
   }
 
-  private void changeLossDetection() {
-    String value = RandomSettings.anyTimeout(random).toString();
+  void changeLossDetection() {
+    long minMs = cluster.network().usesBrokers() ? KafkaSettings.MIN_LOSS_DETECTION_MS : 0;
+    String value =
+        new LossDetection(Math.max(minMs, RandomSettings.anyTimeout(random).ms())).toString();
     queryState(
         state ->
             change(
@@ -185,6 +195,28 @@ final class SimulatedOperator {
             } else {
               change(state, "clear " + resource, edit -> edit.clear(resource, null));
             }
+          }
+        });
+  }
+
+  /** Moves all primitives and groups to the node that runs the fewest services. */
+  void relocateResources() {
+    String node =
+        cluster.all().stream()
+            .map(SimulatedMachine::name)
+            .min(Comparator.comparingInt(name -> cluster.actualState().servicesOn(name).size()))
+            .orElseThrow();
+    queryState(
+        state -> {
+          if (RunQueries.hasNode(state.cib(), node)) {
+            change(
+                state,
+                "move all to " + node,
+                edit -> {
+                  for (String resource : RunQueries.movableResources(state.cib())) {
+                    edit.move(resource, node);
+                  }
+                });
           }
         });
   }
@@ -337,7 +369,7 @@ final class SimulatedOperator {
     }
   }
 
-  private void fence() {
+  void fence() {
     String node = random.pick(cluster.all()).name();
     String action = random.percent(70) ? "reboot" : "off";
     ask("fence " + node, new Command.FenceNow(node, action), reply -> {});
@@ -414,6 +446,7 @@ final class SimulatedOperator {
 
   private void answered(String marker, SimulatedMachine asked, Reply reply) {
     if (reply instanceof Reply.Done) {
+      acknowledgementCheck.accept(marker);
       acknowledged.add(marker);
       if (mayDiverge()) {
         trackIfUnreplicated(marker, asked);

@@ -8,6 +8,7 @@ import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.simulator.Watcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,8 +19,9 @@ import java.util.stream.Collectors;
  * Changes tickets while members are isolated, and checks that no acknowledged change is undone.
  * Each ticket is changed and then changed back. No resource depends on these tickets.
  */
-final class TicketFaults {
+final class TicketFaults implements Watcher {
   private final VirtualCluster cluster;
+  private final RandomFaults faults;
   private final RandomChoices random;
 
   /**
@@ -38,8 +40,9 @@ final class TicketFaults {
    */
   private record Acknowledged(String attribute, boolean value, Set<String> instances) {}
 
-  TicketFaults(VirtualCluster cluster, RandomChoices random) {
+  TicketFaults(VirtualCluster cluster, RandomFaults faults, RandomChoices random) {
     this.cluster = cluster;
+    this.faults = faults;
     this.random = random;
   }
 
@@ -48,15 +51,16 @@ final class TicketFaults {
     if (cluster.quorum().twoNode() && !cluster.fences()) {
       return; // Both members accept changes during a partition, so a change could be lost.
     }
-    for (int i = random.between(0, 2); i > 0; i--) {
+    cluster.watch(this);
+    for (int i = random.between(1, 2); i > 0; i--) {
       cluster.time().after(random.between(0, (int) withinMs / 2), this::changeTwice);
     }
   }
 
   private void changeTwice() {
     String ticket = "ticket-" + ++tickets;
-    String attribute = random.percent(75) ? "granted" : "standby";
-    boolean first = random.percent(70);
+    String attribute = random.percent(55) ? "granted" : "standby";
+    boolean first = random.percent(55);
     change(
         ticket,
         attribute,
@@ -64,11 +68,35 @@ final class TicketFaults {
         () -> {
           if (random.percent(50)) {
             SimulatedMachine member = random.pick(cluster.machines());
+            faults.record("isolation " + member.name() + " after a ticket change");
             new NetworkFaults(cluster, random).isolate(member, random.between(3_000, 15_000));
           }
-          Runnable revert = () -> change(ticket, attribute, !first, () -> {});
+          Runnable revert = () -> change(ticket, attribute, !first, this::maybeRestartCluster);
           cluster.time().after(random.between(0, 8_000), revert);
         });
+  }
+
+  private void maybeRestartCluster() {
+    if (random.percent(15)) {
+      cluster
+          .time()
+          .after(
+              random.between(0, 8_000),
+              () -> faults.inject(FaultKind.CLUSTER_RESTART, random.pick(cluster.all())));
+    }
+  }
+
+  /** Expects the grants to expire if no member is running. */
+  @Override
+  public void check() {
+    if (!acknowledged.isEmpty()
+        && cluster.machines().stream().noneMatch(SimulatedMachine::serves)) {
+      acknowledged.replaceAll(
+          (ticket, change) ->
+              change.attribute().equals("granted")
+                  ? new Acknowledged("granted", false, Set.of())
+                  : change);
+    }
   }
 
   private void change(String ticket, String attribute, boolean value, Runnable whenAcknowledged) {
@@ -111,18 +139,18 @@ final class TicketFaults {
    *
    * @throws InvariantViolation if an acknowledged change was undone
    */
-  void check() {
-    acknowledged.forEach(this::check);
+  void inspect() {
+    acknowledged.forEach(this::inspect);
   }
 
-  private void check(String ticket, Acknowledged change) {
+  private void inspect(String ticket, Acknowledged change) {
     boolean grant = change.attribute().equals("granted") && change.value();
     boolean mayExpire = grant && !instances().containsAll(change.instances());
     for (SimulatedMachine member : running()) {
       boolean actual = read(member.state().cib(), ticket, change.attribute());
       if (actual != change.value() && !mayExpire) {
         throw new InvariantViolation(
-            "%s=%s was acknowledged for %s, but %s reports %s"
+            "%s=%s is expected for %s, but %s reports %s"
                 .formatted(change.attribute(), change.value(), ticket, member.name(), actual));
       }
     }

@@ -24,6 +24,7 @@ final class UnmanagedResources {
     boolean perNode = resource == null || ConfigurationTree.enclosingClone(resource) != null;
     return "true".equals(CibQueries.property(cib, "maintenance-mode"))
         || lacksFencing(cib)
+        || (resource == null && "false".equals(CibQueries.property(cib, "stop-orphan-resources")))
         || inherits(resource, "is-managed", "false")
         || inherits(resource, "maintenance", "true")
         || (perNode ? Set.of(node) : activeOn)

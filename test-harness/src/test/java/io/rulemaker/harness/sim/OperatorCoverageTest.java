@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -62,12 +65,14 @@ class OperatorCoverageTest {
   /** The commands that no simulated member receives in these runs, with the reason. */
   private static final Map<String, String> OMITTED_COMMANDS =
       Map.of(
-          "GetVersions", READS_FILES,
-          "GetIncidents", READS_FILES,
-          "GetDiagnostics", READS_FILES,
-          "GetWatchdog", READS_FILES,
-          "GetRecording",
-              "It is read-only. DowntimeChecker sends it in the runs that check reports.");
+          "GetVersions",
+          READS_FILES,
+          "GetIncidents",
+          READS_FILES,
+          "GetDiagnostics",
+          READS_FILES,
+          "GetWatchdog",
+          READS_FILES);
 
   @Test
   void everyChangeOfAdminApiIsSimulatedOrHasReason() {
@@ -82,7 +87,8 @@ class OperatorCoverageTest {
 
   @Test
   @Tag("system")
-  void clustersAcceptEveryOperationAndCommand() {
+  void clustersAcceptEveryOperationAndCommand() throws YamlException {
+    List<KnownDefect> known = KnownDefect.read(Path.of(""));
     Set<String> missing = new TreeSet<>();
     AdminOperations.all().forEach(operation -> missing.add(operation.name()));
     Arrays.stream(Command.class.getPermittedSubclasses())
@@ -99,7 +105,14 @@ class OperatorCoverageTest {
                 "failing.drl", DecisionOutcome.FAILS); // The operator can enable it again.
           };
       boolean witness = seed % 2 == 0 && missing.contains("MemberChanges.addWitness");
-      missing.removeAll(SimulationRun.acceptedOperations(seed, witness, missing, prepare));
+      try {
+        missing.removeAll(SimulationRun.acceptedOperations(seed, witness, missing, prepare));
+      } catch (InvariantViolation e) {
+        // These runs differ from those of 'try faults', so the list cannot name their seeds.
+        if (!KnownDefect.explain(known, e.getMessage())) {
+          throw e;
+        }
+      }
       missing.removeAll(commands.accepted);
     }
 

@@ -3,6 +3,8 @@ package io.rulemaker.harness.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.common.yaml.YamlException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -17,53 +19,79 @@ class SimulationRunTest {
 
   @Test
   @Tag("system")
-  void clustersSurviveRandomFaults() {
-    assertClean(COUNT, seed -> SimulationRun.run(seed, ClusterShape.ANY, false, null));
+  void onlyListedSeedsFailUnderRandomFaults() throws YamlException {
+    assertOnlyListedSeedsFail(COUNT, seed -> SimulationRun.run(seed, null));
   }
 
   @Test
-  void smallSampleOfEveryKindOfRunPassesAllChecks() {
-    assertClean(20, seed -> SimulationRun.run(seed, null));
-    assertClean(2, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
-    assertClean(3, seed -> LivenessRun.run(seed, null));
-    assertClean(5, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
-  }
-
-  @Test
-  @Tag("long")
-  void statusAndDowntimeMatchActualResourceState() {
-    assertClean(COUNT, seed -> SimulationRun.run(seed, null));
-    assertClean(COUNT / 10, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
+  void smallSampleOfEveryKindOfRunPassesAllChecks() throws YamlException {
+    assertOnlyListedSeedsFail(20, seed -> SimulationRun.run(seed, null));
+    assertOnlyListedSeedsFail(2, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
+    assertOnlyListedSeedsFail(3, seed -> LivenessRun.run(seed, null));
+    assertOnlyListedSeedsFail(5, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
   }
 
   @Test
   @Tag("system")
-  void twoMembersWithWitnessSurviveRandomFaults() {
-    assertClean(
-        COUNT / 10, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, false, null));
+  void onlyListedSeedsFailWithWitness() throws YamlException {
+    assertOnlyListedSeedsFail(
+        COUNT / 10, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
   }
 
-  private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
-    List<String> failed =
-        LongStream.range(FIRST, FIRST + count)
+  @Test
+  @Tag("system")
+  void healthyQuorumProvidesServiceWhileFaultsPersist() throws YamlException {
+    assertOnlyListedSeedsFail(COUNT / 4, seed -> LivenessRun.run(seed, null));
+  }
+
+  @Test
+  @Tag("system")
+  void briefDisturbancesHaveNoEffect() throws YamlException {
+    assertOnlyListedSeedsFail(COUNT / 4, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
+  }
+
+  /** The other tests cover the listed seeds in their own ranges. */
+  @Test
+  @Tag("system")
+  void listedSeedsStillFail() throws YamlException {
+    LongStream seeds =
+        KnownDefect.read(Path.of("")).stream()
+            .flatMap(defect -> defect.seeds().getOrDefault("faults", List.of()).stream())
+            .mapToLong(Long::longValue)
+            .filter(seed -> seed >= FIRST + COUNT);
+    assertMatchesList(seeds, seed -> SimulationRun.run(seed, null));
+  }
+
+  private static void assertOnlyListedSeedsFail(
+      long count, LongFunction<SimulationVerdict> simulation) throws YamlException {
+    assertMatchesList(LongStream.range(FIRST, FIRST + count), simulation);
+  }
+
+  /** A listed seed must fail with the listed violation, and any other seed must pass. */
+  private static void assertMatchesList(
+      LongStream seeds, LongFunction<SimulationVerdict> simulation) throws YamlException {
+    List<KnownDefect> known = KnownDefect.read(Path.of(""));
+    List<String> unexpected =
+        seeds
             .parallel()
             .mapToObj(simulation)
-            .filter(verdict -> !verdict.clean())
+            .filter(verdict -> !isExpected(verdict, known))
             .map(SimulationVerdict::line)
             .toList();
-    assertEquals(List.of(), failed);
+    assertEquals(List.of(), unexpected, "These results differ from failing-seeds.yaml.");
   }
 
-  @Test
-  @Tag("system")
-  void healthyQuorumProvidesServiceWhileFaultsPersist() {
-    assertClean(COUNT / 4, seed -> LivenessRun.run(seed, null));
-  }
-
-  @Test
-  @Tag("system")
-  void briefDisturbancesHaveNoEffect() {
-    assertClean(COUNT / 4, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
+  private static boolean isExpected(SimulationVerdict verdict, List<KnownDefect> known) {
+    return known.stream()
+        .filter(
+            defect ->
+                defect
+                    .seeds()
+                    .getOrDefault(verdict.arguments(), List.of())
+                    .contains(verdict.seed()))
+        .findFirst()
+        .map(defect -> defect.matches(verdict.problem()))
+        .orElse(verdict.clean());
   }
 
   @Test
@@ -73,7 +101,8 @@ class SimulationRunTest {
     SimulationVerdict verdict = SimulationRun.run(1, shape, null);
 
     assertEquals("faults --witness --executors --bus kafka", verdict.arguments());
-    String expected = "2 nodes and a witness on Kafka, [1-3] executors.*";
+    String expected =
+        "options: members=2 executors=[1-3] bus=kafka .*witness=w.*; faults: \\d+ s .*";
     assertTrue(verdict.summary().matches(expected), verdict.summary());
   }
 

@@ -1,0 +1,91 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.VirtualCluster;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Determines from the messages that a leader has received which voters still support it. */
+final class LeaseOracle {
+  /** Until when each voter supports a leader, on the leader's clock, in ms; by leader and voter. */
+  private final Map<List<String>, Long> supportUntilMs = new HashMap<>();
+
+  /** The followers in the last heartbeat of each leader. */
+  private final Map<SimulatedService, List<SimulatedService>> followers = new HashMap<>();
+
+  private final Set<SimulatedService> leaving = new HashSet<>();
+
+  void observe(SimulatedService sender, Message sent) {
+    if (sent instanceof MemberMessage.Heartbeat heartbeat) {
+      VirtualCluster cluster = sender.machine().cluster();
+      followers.put(
+          sender,
+          heartbeat.followers().stream()
+              .map(node -> cluster.machine(node).service())
+              .filter(
+                  each ->
+                      heartbeat.quorate()
+                          && each != null
+                          && heartbeat.respondedMs().containsKey(each.instance()))
+              .toList());
+    } else if (sent instanceof MemberMessage.VoteRequest) {
+      followers.remove(sender); // The votes of a new election need no confirmation.
+    } else if (sent instanceof MemberMessage.LeaveRequest) {
+      leaving.add(sender);
+    }
+  }
+
+  void observe(SimulatedService leader, MemberInput input) {
+    long leaseMs = leader.lossDetection().leaseMs();
+    if (input instanceof MemberInput.MessageReceived received) {
+      if (received.message() instanceof MemberMessage.HeartbeatResponse response
+          && !response.recovering()) {
+        extend(leader, received.sender(), response.sentMs() + leaseMs);
+      } else if (received.message() instanceof MemberMessage.FetchResponse state
+          && !state.vote().recovering()) {
+        extend(leader, received.sender(), leader.machine().nowMs() + leaseMs);
+      }
+    } else if (input instanceof MemberInput.ViewChanged change && RunQueries.claimsQuorum(leader)) {
+      if (followers.getOrDefault(leader, List.of()).stream()
+          .anyMatch(each -> isActive(each) && !change.view().members().contains(each.node()))) {
+        // The leader's own link may have failed, so earlier responses prove nothing.
+        supportUntilMs
+            .entrySet()
+            .removeIf(
+                each ->
+                    each.getKey().get(0).equals(leader.node())
+                        && each.getValue() != leader.machine().nowMs() + leaseMs);
+        followers.remove(leader);
+      }
+    } else if (input instanceof MemberInput.WitnessResponded witness
+        && witness.response().refusal() == null) {
+      extend(
+          leader,
+          QuorumOracle.WITNESS + witness.response().witness(),
+          witness.response().sentMs() + 2 * leaseMs);
+    }
+  }
+
+  /** Returns whether a follower has neither left nor been fenced. */
+  private boolean isActive(SimulatedService follower) {
+    return follower.alive()
+        && !leaving.contains(follower)
+        && follower.machine().cluster().actualState().canWrite(follower.node());
+  }
+
+  private void extend(SimulatedService leader, String voter, long untilMs) {
+    supportUntilMs.merge(List.of(leader.node(), voter), untilMs, Math::max);
+  }
+
+  boolean supports(String voter, SimulatedService leader) {
+    return voter.equals(leader.node())
+        || leader.machine().nowMs()
+            <= supportUntilMs.getOrDefault(List.of(leader.node(), voter), 0L);
+  }
+}

@@ -1,0 +1,186 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.simulator.Endpoint;
+import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.ViewTracker;
+import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.transport.kafka.BrokerSilence;
+import io.rulemaker.transport.kafka.KafkaSettings;
+import io.rulemaker.transport.kafka.PresenceTracker;
+import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Simulates the heartbeat topics of the Kafka bus, and the broker's clock. Each service derives its
+ * view from them with the production {@link PresenceTracker}. The loop around it follows {@code
+ * KafkaChannel}.
+ */
+final class PresenceTopic {
+  private final VirtualCluster cluster;
+  private final List<Entry> log = new ArrayList<>();
+  private final Map<String, Endpoint> instances = new HashMap<>();
+  private long clockOffsetMs;
+
+  private record Entry(Presence presence, long brokerMs) {}
+
+  PresenceTopic(VirtualCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  ViewTracker newClient(Endpoint end) {
+    return new Client(end);
+  }
+
+  /** Steps the broker's clock forward or back, by up to two minutes. */
+  void stepClock(RandomChoices random) {
+    long byMs = random.skewedLow(200, 120_000) * (random.percent(50) ? 1 : -1);
+    cluster.trace().log("broker", () -> "clock is stepped by " + byMs + " ms");
+    clockOffsetMs += byMs;
+  }
+
+  private final class Client implements ViewTracker {
+    private final Endpoint self;
+    private final SimulatedMachine machine;
+    private final String instance;
+    private final PresenceTracker members;
+    private final PresenceTracker executors;
+    private final BrokerSilence silence;
+    private int position;
+    private long openedMs;
+    private long writtenMs;
+    private boolean joining;
+
+    Client(Endpoint self) {
+      this.self = self;
+      this.machine = cluster.machine(self.machine());
+      this.instance = Long.toString(self.joinOrder());
+      this.members = new PresenceTracker(lossDetectionMs());
+      this.executors = new PresenceTracker(lossDetectionMs());
+      this.silence = new BrokerSilence(machine::nowMs);
+      instances.put(instance, self);
+    }
+
+    private int lossDetectionMs() {
+      return (int)
+          Math.max(self.receiver().lossDetection().ms(), KafkaSettings.MIN_LOSS_DETECTION_MS);
+    }
+
+    private long heartbeatMs() {
+      return KafkaSettings.heartbeatMs(lossDetectionMs(), !machine.votes());
+    }
+
+    @Override
+    public void join() {
+      position = log.size();
+      openedMs = machine.nowMs();
+      silence.restart();
+      poll();
+    }
+
+    private void poll() {
+      if (self.receiver().responds()) {
+        members.setLossDetectionMs(lossDetectionMs());
+        executors.setLossDetectionMs(lossDetectionMs());
+        if (isConnected()) {
+          read();
+          writeIfDue();
+        }
+        updateView();
+      }
+      if (self.isAttached()) {
+        long dueInMs = writtenMs + heartbeatMs() - machine.nowMs();
+        cluster
+            .time()
+            .after(
+                dueInMs > 0 ? Math.min(dueInMs, BrokerSilence.TICK_MS) : BrokerSilence.TICK_MS,
+                this::poll);
+      }
+    }
+
+    private boolean isConnected() {
+      return !cluster.network().isIsolated(self.machine());
+    }
+
+    private void read() {
+      for (; position < log.size(); position++) {
+        Entry entry = log.get(position);
+        if (entry.presence().executor()) {
+          executors.recordPresence(entry.presence(), position, entry.brokerMs());
+        } else {
+          members.recordPresence(entry.presence(), position, entry.brokerMs());
+          executors.tick(entry.brokerMs());
+        }
+        if (!entry.presence().executor() || !machine.votes()) {
+          silence.restart();
+        }
+      }
+    }
+
+    private PresenceTracker ownTracker() {
+      return machine.votes() ? members : executors;
+    }
+
+    /** An executor does not read its own heartbeats, and is present once it has written one. */
+    private boolean isPresent() {
+      return machine.votes()
+          ? instance.equals(members.instance(self.machine()))
+              && members.members().contains(self.machine())
+          : writtenMs > 0;
+    }
+
+    private void writeIfDue() {
+      long sinceMs = machine.nowMs() - writtenMs;
+      if (sinceMs >= heartbeatMs() && (isPresent() || !joining || sinceMs >= lossDetectionMs())) {
+        joining = !isPresent();
+        write(/* leaving= */ false);
+      }
+    }
+
+    private void write(boolean leaving) {
+      writtenMs = machine.nowMs();
+      long rank = joining ? -1 : ownTracker().rank(self.machine());
+      Presence presence =
+          new Presence(self.machine(), instance, rank, leaving, !machine.votes(), position);
+      log.add(new Entry(presence, cluster.time().nowMs() + clockOffsetMs));
+    }
+
+    private void updateView() {
+      boolean isolated = silence.ms() > KafkaSettings.silenceLimitMs(lossDetectionMs());
+      if (machine.nowMs() - openedMs < 3 * heartbeatMs()) {
+        return;
+      }
+      if (isolated || isPresent()) {
+        List<Endpoint> view = isolated ? List.of(self) : present();
+        if (!view.equals(self.view()) || isolated != self.hasLostBrokers()) {
+          self.setView(view, isolated);
+        }
+      } else if (machine.votes() && !joining && self.view().size() > 1) {
+        self.receiver().outranked();
+      }
+    }
+
+    private List<Endpoint> present() {
+      List<Endpoint> view = new ArrayList<>();
+      members.members().forEach(node -> view.add(instances.get(members.instance(node))));
+      if (machine.votes()) {
+        executors.members().stream()
+            .sorted()
+            .forEach(node -> view.add(instances.get(executors.instance(node))));
+      } else {
+        view.add(self);
+      }
+      return view;
+    }
+
+    @Override
+    public void handleExit(Endpoint exited, boolean graceful) {
+      if (exited == self && graceful && isConnected()) {
+        write(/* leaving= */ true);
+      }
+    }
+  }
+}
