@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -40,8 +41,6 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     description = "Run randomized scheduler and cluster tests (for developers).")
 final class TryCommand extends HarnessCommand {
-  /** How many seeds run in parallel before their results are printed. */
-  private static final int SEEDS_PER_BATCH = 200;
 
   private static final long NOW = 1_700_000_000L;
   private static final long IDLE_PERIOD_MS = 10_000;
@@ -357,27 +356,29 @@ final class TryCommand extends HarnessCommand {
    */
   private int simulate(
       Seeds seeds, BiFunction<Long, Consumer<String>, SimulationVerdict> simulation) {
-    long failed = 0;
+    AtomicLong failed = new AtomicLong();
+    AtomicLong next = new AtomicLong(seeds.first);
     Map<String, Integer> refusals = new TreeMap<>();
-    long end = seeds.first + seeds.count;
-    int batchSize = seeds.trace ? 1 : SEEDS_PER_BATCH;
-    for (long first = seeds.first; first < end; first += batchSize) {
-      List<SimulationVerdict> verdicts =
-          LongStream.range(first, Math.min(first + batchSize, end))
-              .parallel()
-              .mapToObj(seed -> simulation.apply(seed, seeds.trace ? console::line : null))
-              .toList();
-      verdicts.forEach(verdict -> report(verdict, seeds));
-      for (SimulationVerdict verdict : verdicts) {
-        verdict.refusals().forEach((cause, count) -> refusals.merge(cause, count, Integer::sum));
-      }
-      failed += verdicts.stream().filter(verdict -> !verdict.clean()).count();
-    }
+    LongStream runs = LongStream.range(0, seeds.count);
+    // The seeds begin in ascending order, however the stream divides its work.
+    (seeds.trace ? runs : runs.parallel())
+        .mapToObj(
+            run -> simulation.apply(next.getAndIncrement(), seeds.trace ? console::line : null))
+        .forEach(
+            verdict -> {
+              synchronized (refusals) {
+                report(verdict, seeds);
+                verdict
+                    .refusals()
+                    .forEach((cause, count) -> refusals.merge(cause, count, Integer::sum));
+                failed.addAndGet(verdict.clean() ? 0 : 1);
+              }
+            });
     if (!seeds.trace) {
       refusals.forEach((cause, count) -> print(count + " refused: " + cause));
       print(seeds.count + " seeds, " + failed + " failed");
     }
-    return exitCode(failed == 0);
+    return exitCode(failed.get() == 0);
   }
 
   private void report(SimulationVerdict verdict, Seeds seeds) {
