@@ -41,6 +41,7 @@ class LinkRoutesTest implements ClusterLink.Listener {
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final Set<byte[]> snapshots = ConcurrentHashMap.newKeySet();
   private final Semaphore bus = new Semaphore(0);
+  private final List<Runnable> unconfirmed = new ArrayList<>();
   private final ClusterLink link = new CamelClusterLink("a", new Channel());
   private Consumer<Arrival> arrivals;
 
@@ -68,6 +69,11 @@ class LinkRoutesTest implements ClusterLink.Listener {
     @Override
     public void lead(boolean leads) {
       events.add("leads " + leads);
+    }
+
+    @Override
+    public void confirm(Runnable action) {
+      unconfirmed.add(action);
     }
 
     @Override
@@ -115,6 +121,15 @@ class LinkRoutesTest implements ClusterLink.Listener {
     assertEvents("b SNAPSHOT", "b ORDERED");
     assertEquals(0, queue("bulk-out").depth());
     assertEquals(2, queue("bulk-out").processed());
+  }
+
+  @Test
+  void runsActionOnlyWhenBusConfirmsIt() throws InterruptedException {
+    link.confirm(() -> events.add("action"));
+
+    assertTrue(events.isEmpty());
+    unconfirmed.forEach(Runnable::run);
+    assertEvents("action");
   }
 
   @Test

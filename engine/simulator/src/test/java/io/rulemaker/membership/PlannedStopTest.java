@@ -115,6 +115,43 @@ class PlannedStopTest {
     assertTrue(fenced().contains("b"));
   }
 
+  /** The leader and the list of possibly active nodes stay the same, so nothing else commits. */
+  @Test
+  void returningMemberStartsNothingInTheVersionOfItsStop() {
+    create("a b c d", "b", DEVICE);
+    cluster.fencingWorks(false);
+    List.of("c", "d").forEach(node -> cluster.machine(node).powerOff());
+    cluster.run(5_000);
+    shutDown("b");
+    ConfigurationVersion stoppedIn = ConfigurationVersion.of(cluster.machine("a").disk());
+
+    List.of("b", "c", "d").forEach(this::start);
+
+    assertEquals(Set.of("b"), cluster.nodesOf("db"));
+    assertNotEquals(stoppedIn, ConfigurationVersion.of(cluster.machine("c").disk()));
+  }
+
+  /** The target c shuts down without quorum, so the resource may still arrive after its stop. */
+  @Test
+  void migrationTargetIsFencedDespiteItsRecordedStop() {
+    create("a b c d", "a", DEVICE + "\nrsc_defaults allow-migrate=true\nop_defaults timeout=120s");
+    cluster.migrationMs = 60_000;
+    Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
+    configuration.child("constraints").child("rsc_location").set("node", "c");
+    cluster.machine("a").answer(new Command.ChangeConfiguration(null, configuration, "t", "test"));
+    cluster.run(1_000);
+    cluster.partition(List.of("a", "b"), List.of("c", "d"));
+    cluster.run(10_000);
+    shutDown("c");
+
+    List.of("a", "b").forEach(node -> cluster.machine(node).powerOff());
+    cluster.heal();
+    start("a", "b");
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertEquals(Set.of("c"), fenced());
+  }
+
   @Test
   void memberThatLeavesResourceRunningWithoutQuorumIsFenced() {
     create("a b c d", "b", DEVICE);

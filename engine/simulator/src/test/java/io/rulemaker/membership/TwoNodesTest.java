@@ -418,6 +418,40 @@ class TwoNodesTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
   }
 
+  @Test
+  void thirdMemberGetsItsVoteOnlyWhenBothVotersAreConnected() {
+    ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+    ScriptedCluster.Machine a = cluster.machine("a");
+    assertEquals("a b", a.disk().cib().get("expected-voters"));
+
+    cluster.machine("b").start();
+    cluster.settle();
+
+    assertEquals("a b c", a.disk().cib().get("expected-voters"));
+  }
+
+  @Test
+  void memberHasNoQuorumAloneWhileRemovedMemberStillRunsResources() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(Set.of(TWO_NODE), ScriptedCluster.cib(true, "c"), "a", "b");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    cluster.startAll();
+    cluster.settle();
+    a.answer(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.settle();
+    cluster.stopMs = 15_000;
+    assertInstanceOf(Reply.Done.class, a.answer(new Command.RemoveMember("c")));
+    cluster.run(2_000);
+
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a", "c"), List.of("b"));
+    cluster.run(5_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertFalse(cluster.machine("b").state().quorate(), cluster::describe);
+  }
+
   /** Returns a cluster in which b was fenced, c has no vote, and further fencing fails. */
   private static ScriptedCluster withThirdMemberWhileSecondIsDown() {
     ScriptedCluster cluster = two(true);
