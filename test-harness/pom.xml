@@ -34,6 +34,12 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- "try mutants" runs single tests without Maven. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A real broker that tests and lab benchmarks run as a separate process. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -61,6 +61,7 @@ start_jvm() {
     "node run") files=node ;;
     "witness run") files="short witness" ;;
     "try executors") files="node $quiet" kind=$batch_archive ;; # measures the leader as a service
+    "try mutants") files="short $quiet" ;; # compiles the protocol again for each mutant
     "conformance "* | "explore "* | "bench "* | "try "*) files=$quiet kind=$batch_archive ;;
     "replay "* | "policy check" | "policy test") files="short offline $quiet" kind=offline ;;
     *) files="short $quiet" ;;

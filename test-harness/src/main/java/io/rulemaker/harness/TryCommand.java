@@ -39,6 +39,7 @@ import picocli.CommandLine.ScopeType;
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = TryMutantsCommand.class,
     description = "Run randomized scheduler and cluster tests (for developers).")
 final class TryCommand extends HarnessCommand {
 

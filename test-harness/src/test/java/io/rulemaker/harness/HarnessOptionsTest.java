@@ -40,6 +40,8 @@ class HarnessOptionsTest {
     "try faults --count 0, Invalid --count '0'",
     "try inputs --length -1, Invalid --length '-1'",
     "try orders --late -1, Invalid --late '-1'",
+    "try mutants --count 0, Invalid --count '0'",
+    "try mutants --trace, --trace applies only to a single mutant",
     "try damage --out DIR --count -1, Invalid --count '-1'",
     "lab bench load --seconds 0, Invalid --seconds '0'",
     "lab soak --evidence /proc/x, Invalid --evidence '/proc/x'",

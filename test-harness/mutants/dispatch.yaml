@@ -1,0 +1,166 @@
+- name: fencing-not-awaited
+  safeguard: >-
+    Actions wait for the fencing that precedes them in the transition (the exclusion check for lost
+    nodes masks this, and is also removed).
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.controller.ActionStarter
+      find: 'expectResponse(action, request.timeoutMs(), step);'
+      replace: >-
+        if (request.unfences()) { expectResponse(action, request.timeoutMs(), step); } else {
+        controller.transition().confirm(action.id()); }
+    - class: io.rulemaker.membership.leader.registry.ExclusionGuard
+      find: 'contact == Contact.LOST && needsFencing'
+      replace: 'false && needsFencing'
+
+- name: earlier-action-not-awaited
+  safeguard: An action waits for an action of an earlier leader on the same resource and node.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.controller.ActionStarter
+      find: '!action.is(Task.NOTIFY) && followsUnfinishedOperation(action)'
+      replace: 'false'
+
+- name: lease-never-expires
+  safeguard: A quorate leader acts only if a quorum has answered within the lease.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.lease.Term
+      find: 'Math.max(revalidatedMs, self.nowMs() - self.leaseMs())'
+      replace: 'revalidatedMs'
+
+- name: lease-not-revalidated
+  safeguard: After the loss of a follower, a leader acts only when a quorum has answered again.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.lease.Term
+      find: 'revalidatedMs = self.nowMs(); witness.requireReconfirmation();'
+      replace: ''
+
+- name: promotion-before-probes
+  safeguard: >-
+    A promotion waits for the probes of its resource (the exclusion check of promoted-max masks
+    this, and is also removed).
+  section: action-dispatch
+  test: io.rulemaker.controller.CleanUpTest#promotesNoInstanceUntilThePreviouslyPromotedOneIsProbed
+  edits:
+    - class: io.rulemaker.controller.ExtraOrderings
+      find: 'related.filter(GraphAction::isProbe).toList()'
+      replace: 'List.of()'
+    - class: io.rulemaker.membership.leader.registry.ExclusionGuard
+      find: 'promoted.size() < limit(request, "promoted_max")'
+      replace: 'true'
+
+- name: history-deleted-before-stop
+  safeguard: >-
+    A history is deleted only after the resource has stopped (the same check in ActionStarter masks
+    this, and is also removed).
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.controller.ExtraOrderings
+      find: '|| action.is(Task.DELETE)'
+      replace: ''
+    - class: io.rulemaker.controller.ActionStarter
+      find: '|| erasesActiveHistory(action)'
+      replace: ''
+
+- name: dispatch-to-unregistered-node
+  safeguard: A node receives actions only after a quorum has stored a configuration that lists it.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'replication.isRegistered(action.node())'
+      replace: 'true'
+
+- name: dispatch-to-awaited-executor
+  safeguard: An executor receives actions only after it has registered with this leader.
+  section: action-dispatch
+  executors: true
+  edits:
+    - class: io.rulemaker.membership.leader.registry.RegistrationBarrier
+      find: '!view.isMember(node) && !term.followers().isIntroduced(node)'
+      replace: 'false'
+
+- name: exclusion-check-ignored
+  safeguard: A start, promotion or migration is sent only if it passes the exclusion check.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'if (!obstacles.isEmpty())'
+      replace: 'if (false)'
+
+- name: brokers-do-not-confirm
+  safeguard: >-
+    On Kafka, a leader runs an action on its own node only after the brokers have accepted it.
+  section: action-dispatch
+  test: io.rulemaker.transport.LinkRoutesTest#runsActionOnlyWhenBusConfirmsIt
+  reason: The simulator replaces the transport.
+  edits:
+    - class: io.rulemaker.transport.CamelClusterLink
+      find: 'channel.confirm(action);'
+      replace: 'action.run();'
+
+- name: deposed-leader-obeyed
+  safeguard: >-
+    A follower accepts actions only from its current leader and term (the term check of
+    OperationRunner masks this, and is also removed).
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.voter.LeaderMessageHandler
+      find: 'if (following == null || !sender.equals(following.leader())) {'
+      replace: >-
+        if (message instanceof Dispatch stale && (following == null || stale.action().term() !=
+        following.term())) { localActions.perform(stale.action()); return Optional.empty(); } if
+        (following == null || !sender.equals(following.leader())) {
+    - class: io.rulemaker.agents.OperationRunner
+      find: 'action.term() < newestTerm'
+      replace: 'false'
+
+- name: late-action-accepted
+  safeguard: >-
+    An idle member with an armed watchdog rejects an activation that is more than two leases old.
+  section: action-dispatch
+  witness: true
+  edits:
+    - class: io.rulemaker.membership.voter.LeaderMessageHandler
+      find: '|| tooLate'
+      replace: ''
+
+- name: duplicate-action-performed
+  safeguard: A node performs a duplicated action only once.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.membership.core.DuplicateFilter
+      find: 'add(action.term() + " " + action.key() + " " + action.request().key())'
+      replace: 'true'
+
+- name: operations-overlap
+  safeguard: An operation begins only when the previous one on the resource has finished.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.agents.ResourceQueue
+      find: 'while (!busy && !waiting.isEmpty())'
+      replace: 'while (!waiting.isEmpty())'
+
+- name: orphaned-agent-not-awaited
+  safeguard: An operation waits for an agent of its resource that outlived a crash of the service.
+  section: action-dispatch
+  test: io.rulemaker.agents.OrphanedAgentsTest#probeWaitsOnlyForOrphanedAgentOfSameResource
+  reason: The simulator starts no agent processes.
+  edits:
+    - class: io.rulemaker.agents.process.RunningAgents
+      find: 'fields[3].equals(next.resource())'
+      replace: 'false'
+
+- name: old-definition-not-stopped
+  safeguard: >-
+    A resource that was started with other parameters is stopped before it starts again (stops with
+    the start parameters mask this, and are also removed).
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.agents.StartedResources
+      find: '!hasSameDefinition(known.origin(), requested)'
+      replace: 'false'
+    - class: io.rulemaker.agents.StartedResources
+      find: 'TASKS_USING_START_PARAMETERS.contains(requested.type()) ||'
+      replace: ''

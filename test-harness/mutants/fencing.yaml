@@ -1,0 +1,89 @@
+- name: fenced-instance-admitted
+  safeguard: An instance that was fenced and reconnects is not admitted.
+  section: fencing
+  edits:
+    - class: io.rulemaker.membership.voter.MessageHandler
+      find: 'rejectsFenced(sender, message)'
+      replace: 'false'
+
+- name: fencing-applies-to-later-instance
+  safeguard: >-
+    The result of a fencing applies to the targeted instance, never to one that started later.
+  section: fencing
+  edits:
+    - class: io.rulemaker.membership.leader.FencingHandler
+      find: '!fencing.hasTargetRestarted()'
+      replace: 'true'
+    - class: io.rulemaker.membership.leader.FencingHandler
+      find: 'known == null ? !term.followers().has(target) : known.equals(targetInstance)'
+      replace: 'true'
+
+- name: watchdog-wait-without-quorum
+  safeguard: A watchdog wait fails if the leader lacked quorum at any time during it.
+  section: watchdog-fencing
+  witness: true
+  test: io.rulemaker.membership.WitnessWatchdogTest#watchdogWaitFailsIfLeaderHasLostQuorum
+  edits:
+    - class: io.rulemaker.membership.fencing.FencingCoordinator
+      find: 'quorateSinceMs <= fencing.startedMs'
+      replace: 'true'
+
+- name: watchdog-deadline-lost-on-restart
+  safeguard: The deadline for feeding the watchdog survives a restart of the service.
+  section: watchdog-fencing
+  witness: true
+  edits:
+    - class: io.rulemaker.fencing.watchdog.WatchdogFeeder
+      find: 'store.load()'
+      replace: >-
+        store.load().map(old -> new WatchdogState(old.timeoutMs(), NO_DEADLINE,
+        old.migrationTarget()))
+
+- name: watchdog-released-before-commit
+  safeguard: >-
+    A member honors its commitment until a heartbeat reports that the end of watchdog fencing is
+    committed.
+  section: watchdog-fencing
+  witness: true
+  test: io.rulemaker.membership.WatchdogFencingTest#doesNotSuspendSelfFencingForUncommittedMaintenanceMode
+  edits:
+    - class: io.rulemaker.membership.core.Watchdogs
+      find: 'released ? Mode.OFF : Mode.ENDING'
+      replace: 'Mode.OFF'
+
+- name: watchdog-wait-omits-second-countdown
+  safeguard: The watchdog wait includes the countdown that closing the device restarts.
+  section: watchdog-timing
+  witness: true
+  edits:
+    - class: io.rulemaker.scheduler.config.LossDetection
+      find: '+ 2 * deviceMs;'
+      replace: '+ deviceMs;'
+
+- name: watchdog-wait-omits-leases
+  safeguard: >-
+    The watchdog wait includes the leases during which the target may still have standing.
+  section: watchdog-timing
+  witness: true
+  edits:
+    - class: io.rulemaker.scheduler.config.LossDetection
+      find: '(witnessPair ? 2 : 4) * leaseMs()'
+      replace: '0'
+
+- name: fencing-target-keeps-standing
+  safeguard: A heartbeat that names a member as a fencing target gives it no standing.
+  section: watchdog-timing
+  witness: true
+  edits:
+    - class: io.rulemaker.membership.voter.LeaderMessageHandler
+      find: 'heartbeat.quorate(), fenced);'
+      replace: 'heartbeat.quorate(), false);'
+
+- name: commitment-kept-after-shutdown
+  safeguard: A member that shuts down with resources running loses its watchdog commitment.
+  section: watchdog-fencing
+  witness: true
+  edits:
+    - class: io.rulemaker.membership.leader.registry.WatchdogPromises
+      find: 'guard.contact(node) == Holder.Contact.LEFT'
+      replace: 'false'
