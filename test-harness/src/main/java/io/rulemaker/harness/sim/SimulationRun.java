@@ -129,8 +129,8 @@ public final class SimulationRun {
    * @param preferred the names of the operations that the operator chooses from at random
    */
   static Set<String> acceptedOperations(
-      long seed, boolean forceWitness, Set<String> preferred, Consumer<VirtualCluster> prepare) {
-    SimulationRun run = new SimulationRun(seed, new ClusterShape(forceWitness, false, null), null);
+      long seed, ClusterShape shape, Set<String> preferred, Consumer<VirtualCluster> prepare) {
+    SimulationRun run = new SimulationRun(seed, shape, null);
     prepare.accept(run.cluster);
     run.session.focusOn(preferred);
     run.simulate();

@@ -32,6 +32,9 @@ class OperatorCoverageTest {
   /** The test ends as soon as everything is covered, which usually takes far fewer runs. */
   private static final int MAX_RUNS = 150;
 
+  /** The operations that need an executor that is down, which few other runs have. */
+  private static final Set<String> FOR_EXECUTORS = Set.of(AdminOperations.DELETE_EXECUTOR.name());
+
   private static final String COMPILES_POLICIES =
       "Each member would compile the policies. RandomFaults installs failing policies instead.";
   private static final String DISABLES_FENCING =
@@ -96,7 +99,7 @@ class OperatorCoverageTest {
         .filter(command -> !OMITTED_COMMANDS.containsKey(command))
         .forEach(missing::add);
 
-    for (int seed = 1; seed <= MAX_RUNS && !missing.isEmpty(); seed++) {
+    for (int seed = 1; seed <= MAX_RUNS && !FOR_EXECUTORS.containsAll(missing); seed++) {
       AcceptedCommands commands = new AcceptedCommands();
       Consumer<VirtualCluster> prepare =
           cluster -> {
@@ -105,8 +108,9 @@ class OperatorCoverageTest {
                 "failing.drl", DecisionOutcome.FAILS); // The operator can enable it again.
           };
       boolean witness = seed % 2 == 0 && missing.contains("MemberChanges.addWitness");
+      ClusterShape shape = witness ? ClusterShape.WITH_WITNESS : ClusterShape.ANY;
       try {
-        missing.removeAll(SimulationRun.acceptedOperations(seed, witness, missing, prepare));
+        missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, prepare));
       } catch (InvariantViolation e) {
         // These runs differ from those of 'try faults', so the list cannot name their seeds.
         if (!KnownDefect.explain(known, e.getMessage())) {
@@ -114,6 +118,26 @@ class OperatorCoverageTest {
         }
       }
       missing.removeAll(commands.accepted);
+    }
+
+    missing.removeAll(FOR_EXECUTORS);
+    assertEquals(Set.of(), missing, "These were never accepted.");
+  }
+
+  @Test
+  @Tag("system")
+  void clustersWithExecutorsAcceptTheirOperations() throws YamlException {
+    List<KnownDefect> known = KnownDefect.read(Path.of(""));
+    Set<String> missing = new TreeSet<>(FOR_EXECUTORS);
+    ClusterShape shape = new ClusterShape(/* witness= */ false, /* executors= */ true, null);
+    for (int seed = 1; seed <= MAX_RUNS && !missing.isEmpty(); seed++) {
+      try {
+        missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, cluster -> {}));
+      } catch (InvariantViolation e) {
+        if (!KnownDefect.explain(known, e.getMessage())) {
+          throw e;
+        }
+      }
     }
 
     assertEquals(Set.of(), missing, "These were never accepted.");
