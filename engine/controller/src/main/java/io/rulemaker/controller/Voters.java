@@ -75,6 +75,10 @@ public record Voters(Set<String> members, @Nullable Set<String> before) {
     return names;
   }
 
+  public static void copy(Element from, Element to) {
+    to.set(NOW, from.get(NOW)).set(BEFORE, from.get(BEFORE));
+  }
+
   public void writeTo(Element cib) {
     cib.set(NOW, String.join(" ", new TreeSet<>(members)));
     cib.set(BEFORE, before == null ? null : String.join(" ", new TreeSet<>(before)));

@@ -9,6 +9,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
@@ -252,6 +253,7 @@ public record Leadership(
     context.policies().known().writeTo(root);
     UnconfirmedChange.copy(committed, root);
     Members.copy(committed, root);
+    Voters.copy(committed, root);
     root.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
     Element configuration = context.control().sharedConfiguration();
     return () -> {
