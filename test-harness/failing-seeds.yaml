@@ -67,13 +67,6 @@
     faults: [50, 54, 225, 300, 1629199, 1629644, 1629660, 1629977, 1630777]
 
 - defect: >-
-    The survival verdict counts a member whose disk is read-only.
-  violation: 'promised to survive any single failure'
-  distinctive: true
-  seeds:
-    faults: [1629946, 1630266, 1630465, 1630937]
-
-- defect: >-
     A member whose disk is read-only cannot be evacuated, or prevents starts on its peer.
   violation: 'is in standby, but keeps|have quorum after READ_ONLY_DISK'
   distinctive: true

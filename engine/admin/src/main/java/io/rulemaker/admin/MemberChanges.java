@@ -69,12 +69,12 @@ public final class MemberChanges {
       Command forced = new Command.SubmitEvent(new Event.ShutdownRequested(node));
       Reply reply =
           context.connection().ask(context.options().force() ? forced : new Command.Leave(node));
-      if (reply.isRefused(Reply.Kind.NO_QUORUM)) {
+      if (reply instanceof Reply.Refused refused && refused.isRefused(Reply.Kind.NO_QUORUM)) {
         throw UNCONFIRMED.exception(
             "Without %s, the other nodes would lose quorum: their resources may stop, and watchdogs"
-                + " may reset them. Start the missing members or the witness first, stop all nodes"
+                + " may reset them. Cause: %s. Alternatively, stop all nodes"
                 + " with 'rulemaker cluster stop --all', or confirm with --force.",
-            node);
+            node, refused.text());
       }
       if (reply instanceof Reply.Refused refused) {
         throw TRY_AGAIN.exception(refused.text());

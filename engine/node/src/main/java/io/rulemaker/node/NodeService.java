@@ -1,6 +1,5 @@
 package io.rulemaker.node;
 
-import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.Version;
@@ -60,6 +59,7 @@ import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.node.tools.ServiceTools;
 import io.rulemaker.node.tools.ToolServer;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.jgroups.Addresses;
 import java.io.IOException;
@@ -198,8 +198,8 @@ public final class NodeService {
     this.storageProbe =
         new StorageProbe(
             config.data().resolve("cib"),
-            publisher(SafetyWarning.STORAGE_ATTRIBUTE),
-            () -> lossDetection);
+            publisher(DiskHealth.ATTRIBUTE),
+            () -> current.writeLimitMs(lossDetection));
     this.sbd = new SbdGuard(current, publisher(SbdReport.ATTRIBUTE), config.runtimePath("sbd"));
     this.restartGuard = new RestartGuard(config.runtimePath("running"));
 

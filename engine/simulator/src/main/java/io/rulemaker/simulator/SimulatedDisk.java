@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.store.StoreDirectory;
+import io.rulemaker.scheduler.config.DiskHealth;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,6 +31,8 @@ public final class SimulatedDisk {
   private long normalLatencyMs;
   private long extraLatencyMs;
   private boolean busy;
+  private boolean wasFaulty;
+  private Runnable faultListener = () -> {};
 
   private record Write(MemberDocument document, Consumer<String> whenDone) {}
 
@@ -88,6 +91,7 @@ public final class SimulatedDisk {
   /** Makes the disk reject all writes, as a read-only file system does, or accept them again. */
   public void setFailing(boolean failing) {
     this.failing = failing;
+    notifyIfFaulty();
   }
 
   /**
@@ -96,6 +100,7 @@ public final class SimulatedDisk {
    */
   public void setFull(boolean full) {
     this.full = full;
+    notifyIfFaulty();
   }
 
   /** Sets the latency of a write without a fault, in ms. */
@@ -106,6 +111,30 @@ public final class SimulatedDisk {
   /** Adds latency to each write, in ms. */
   public void setExtraLatency(long ms) {
     this.extraLatencyMs = ms;
+    notifyIfFaulty();
+  }
+
+  /** Sets the task to run at each fault. It also runs now if there has been a fault before. */
+  void onFault(Runnable listener) {
+    faultListener = listener;
+    if (wasFaulty) {
+      listener.run();
+    }
+  }
+
+  private void notifyIfFaulty() {
+    if (isFaulty()) {
+      wasFaulty = true;
+      faultListener.run();
+    }
+  }
+
+  /** Simulates a test write on the timer of the writing process. */
+  void testWrite(TaskTimer process, Consumer<String> whenDone) {
+    String space = full ? DiskHealth.FULL : null;
+    process.after(
+        normalLatencyMs + extraLatencyMs,
+        () -> whenDone.accept(failing ? "input/output error" : space));
   }
 
   /** Returns whether writes fail or are delayed. */

@@ -338,6 +338,7 @@ public final class SimulatedMachine {
     }
     if (votes) {
       service.policiesLoaded();
+      service.startStorageProbe();
     }
 
     if (votes && cluster.hasWatchdogs()) {

@@ -75,6 +75,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     process.runWhenIdle(this::tickWatchdogRepeatedly);
   }
 
+  void startStorageProbe() {
+    machine.disk().onFault(new SimulatedStorageProbe(this, process)::schedule);
+  }
+
   private void configureWatchdog(MemberDocument document) {
     if (feeder != null && document != null && document.cib() != null) {
       feeder.request(machine.watchdog().requestedMs(document.cib(), machine.wallMs() / 1000));

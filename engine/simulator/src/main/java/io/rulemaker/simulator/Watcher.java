@@ -58,6 +58,9 @@ public interface Watcher {
   /** Called when a machine has lost power. */
   default void poweredOff(String node) {}
 
+  /** Called when a member detects a problem of its disk, or with null when the disk recovers. */
+  default void diskChanged(String node, String problem) {}
+
   /** Called when a machine has been removed from the member list. Its name may later be reused. */
   default void retired(String node) {}
 

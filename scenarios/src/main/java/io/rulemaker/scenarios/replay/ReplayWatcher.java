@@ -141,6 +141,15 @@ final class ReplayWatcher implements Watcher {
     reportIsolation();
   }
 
+  @Override
+  public void diskChanged(String node, String problem) {
+    listener.note(
+        timeMs.getAsLong(),
+        problem == null
+            ? "The data directory of %s is writable again".formatted(node)
+            : "WARNING: The data directory of %s is not writable (%s)".formatted(node, problem));
+  }
+
   private void reportIsolation() {
     List<String> now =
         views.keySet().stream()

@@ -1,5 +1,6 @@
 package io.rulemaker.admin.analysis;
 
+import io.rulemaker.analysis.survive.UnwritableMembers;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -19,9 +20,14 @@ public final class Survival {
     }
     // The analysis assumes that the witness votes.
     int members = Members.of(state.cib()).map(all -> all.names().size()).orElse(2);
-    return state.quorate() && lacksWitnessVote(state) && 2 * (state.members().size() - 1) <= members
-        ? summary.with(SurvivalVerdict.no("the witness's vote is unavailable"))
-        : summary.asOf(state.cib(), state.quorate());
+    boolean witnessVotes = !lacksWitnessVote(state);
+    SurvivalVerdict verdict =
+        state.quorate() && !witnessVotes && 2 * (state.members().size() - 1) <= members
+            ? SurvivalVerdict.no("the witness's vote is unavailable")
+            : summary.asOf(state.cib(), state.quorate()).verdict();
+    return summary.with(
+        UnwritableMembers.correct(
+            verdict, state.cib(), summary.runtimeFacts(), state.members(), witnessVotes));
   }
 
   /** Returns whether there is a witness whose vote the reporting member cannot rely on. */

@@ -5,6 +5,7 @@ import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -22,9 +23,6 @@ import java.util.Locale;
  * @param message the condition, its consequence and its fix, in one line
  */
 public record SafetyWarning(Kind kind, String node, String message) {
-  /** The private node attribute that holds the reason why the data directory is not writable. */
-  public static final String STORAGE_ATTRIBUTE = "rulemaker-storage-error";
-
   private static final SafetyWarning FENCING_DISABLED =
       new SafetyWarning(
           Kind.FENCING_DISABLED,
@@ -63,7 +61,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
     if (!ClusterProperties.of(state.cib(), Cibs.nowSeconds()).fencingEnabled()) {
       warnings.add(FENCING_DISABLED);
     }
-    NodeState.privateValues(state.cib(), STORAGE_ATTRIBUTE)
+    NodeState.privateValues(state.cib(), DiskHealth.ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
     for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
       warnings.add(new SafetyWarning(Kind.POSSIBLE_HOLDER, holder.node(), holder.describe()));

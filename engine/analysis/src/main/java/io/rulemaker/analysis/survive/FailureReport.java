@@ -283,13 +283,16 @@ public final class FailureReport {
     }
   }
 
-  /** Simulates all single failures and summarizes them. */
+  /**
+   * Simulates all single failures and summarizes them. The verdict omits {@link UnwritableMembers},
+   * because a disk fails or recovers without a new analysis.
+   */
   public ResilienceSummary summary() {
     List<FailureForecast> forecasts = singles();
     return new ResilienceSummary(
         version,
         basis,
-        verdict(forecasts, "single failure"),
+        simulatedVerdict(forecasts, "single failure"),
         runtimeFacts,
         forecasts.size(),
         countOutages(forecasts),
@@ -304,6 +307,15 @@ public final class FailureReport {
    * @param kind the name of such a failure, such as {@code single failure}
    */
   public SurvivalVerdict verdict(List<FailureForecast> forecasts, String kind) {
+    return UnwritableMembers.correct(
+        simulatedVerdict(forecasts, kind),
+        cib,
+        runtimeFacts,
+        votes.nodes(),
+        /* witnessVotes= */ true);
+  }
+
+  private SurvivalVerdict simulatedVerdict(List<FailureForecast> forecasts, String kind) {
     if (!cluster.quorate) {
       return SurvivalVerdict.NO_QUORUM;
     }

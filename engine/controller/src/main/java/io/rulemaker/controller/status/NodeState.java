@@ -2,7 +2,9 @@ package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.ExecutorNodes;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,6 +74,11 @@ public record NodeState(Element xml) {
       }
     }
     return values;
+  }
+
+  /** Returns those of the given nodes that have reported that they cannot store a vote in time. */
+  public static List<String> unwritable(Element cib, Collection<String> nodes) {
+    return DiskHealth.unwritable(privateValues(cib, DiskHealth.ATTRIBUTE), nodes);
   }
 
   /** Builds a state from copies of the parts in which it is replicated. */

@@ -122,8 +122,9 @@ public record CommandHandler(
   }
 
   private void leave(String node, Consumer<Reply> client) {
-    if (registry.leaveRequests().isNeededForQuorum(node)) {
-      client.accept(new Reply.Refused(Kind.NO_QUORUM, "the other nodes would lose quorum"));
+    String reason = registry.leaveRequests().whyNeededForQuorum(node);
+    if (reason != null) {
+      client.accept(new Reply.Refused(Kind.NO_QUORUM, reason));
     } else {
       inject(new Event.ShutdownRequested(node), client);
     }

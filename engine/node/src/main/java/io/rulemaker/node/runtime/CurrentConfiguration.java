@@ -17,6 +17,8 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.DiskHealth;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.model.Cluster;
@@ -84,6 +86,13 @@ public final class CurrentConfiguration {
         ? OptionalLong.empty()
         : new WatchdogOptions(ClusterProperties.of(cib, clock.nowSeconds())::value)
             .deviceTimeoutMs();
+  }
+
+  /** Returns {@link DiskHealth#writeLimitMs}. */
+  public synchronized long writeLimitMs(LossDetection timeout) {
+    return cib == null
+        ? timeout.ms()
+        : DiskHealth.writeLimitMs(timeout, ClusterProperties.of(cib, clock.nowSeconds()));
   }
 
   public synchronized List<PolicySource> policySources() {

@@ -1,10 +1,10 @@
 package io.rulemaker.node.safety;
 
 import io.rulemaker.common.DurableFile;
-import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.fencing.disk.DiskMonitor;
 import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.scheduler.config.DiskHealth;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -13,18 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Periodically tests that the configuration store can be written. An idle cluster writes nothing,
- * so a full, slow or read-only disk would otherwise go unnoticed until the next election needs it.
- */
+/** Runs a {@link DiskMonitor} on the configuration store, and publishes its problem. */
 public final class StorageProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StorageProbe.class);
-  private static final long INTERVAL_MS = 5_000;
-  private static final long TIMEOUT_MS = 15_000;
 
   /** The free space, in bytes, that is required in addition to the largest file. */
   private static final long RESERVE_BYTES = 1 << 20;
@@ -33,34 +28,27 @@ public final class StorageProbe implements AutoCloseable {
 
   private final Path directory;
   private final AttributePublisher publisher;
-  private final Supplier<LossDetection> lossDetection;
-  private final SlowDiskDetector slowDisk = new SlowDiskDetector();
+  private final LongSupplier writeLimitMs;
 
   /** A dedicated thread for the probe, so that a hung disk does not delay the member's timers. */
   private final NodeTimers thread = new NodeTimers(1);
 
   /** Creates a probe for a directory. Write failures are published to all members. */
-  public StorageProbe(
-      Path directory, AttributePublisher publisher, Supplier<LossDetection> lossDetection) {
+  public StorageProbe(Path directory, AttributePublisher publisher, LongSupplier writeLimitMs) {
     this.directory = directory;
     this.publisher = publisher;
-    this.lossDetection = lossDetection;
+    this.writeLimitMs = writeLimitMs;
   }
 
   public void start(NodeTimers timers) {
-    thread.every(INTERVAL_MS, () -> probe(timers));
+    DiskMonitor monitor =
+        new DiskMonitor(
+            timers,
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            whenDone -> thread.after(0, () -> whenDone.accept(problem(directory))),
+            problem -> report(problem == null ? null : directory + ": " + problem));
+    thread.every(DiskMonitor.INTERVAL_MS, () -> monitor.test(writeLimitMs.getAsLong()));
     publisher.start(timers);
-  }
-
-  private void probe(TaskTimer timers) {
-    String hanging = directory + ": a write takes more than " + TIMEOUT_MS / 1000 + " s";
-    TaskTimer.Timer timeout = timers.after(TIMEOUT_MS, () -> report(hanging));
-    long startNanos = System.nanoTime();
-    String problem = problem(directory);
-    long durationMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-    timeout.cancel();
-    String slow = slowDisk.record(durationMs, lossDetection.get());
-    report(problem == null && slow != null ? directory + ": " + slow : problem);
   }
 
   private void report(String problem) {
@@ -83,9 +71,9 @@ public final class StorageProbe implements AutoCloseable {
       Path file = directory.resolve(FILE);
       DurableFile.writePrivate(file, FILE + ".tmp", new byte[] {'\n'});
       Files.delete(file);
-      return hasRoom(directory) ? null : directory + ": the disk is almost full";
+      return hasRoom(directory) ? null : DiskHealth.FULL;
     } catch (IOException e) {
-      return directory + ": " + reason(e);
+      return Files.isWritable(directory) && !hasRoom(directory) ? DiskHealth.FULL : reason(e);
     }
   }
 
@@ -109,7 +97,7 @@ public final class StorageProbe implements AutoCloseable {
     }
     return e instanceof FileSystemException failure && failure.getReason() != null
         ? failure.getReason()
-        : e.getMessage();
+        : Objects.requireNonNullElse(e.getMessage(), e.toString());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
@@ -10,6 +11,7 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.DiskHealth;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
@@ -92,15 +95,24 @@ public final class LeaveRequestTracker {
     return staying;
   }
 
-  /** Returns whether the nodes that stay would lose their quorum if a member left too. */
-  public boolean isNeededForQuorum(String node) {
+  /** Returns why the nodes that stay need a member for their quorum; null if they do not. */
+  public @Nullable String whyNeededForQuorum(String node) {
     Set<String> staying = stayingNodes();
+    if (!term.quorate() || !staying.remove(node) || staying.isEmpty()) {
+      return null;
+    }
     Set<String> leaving = control.nodesShuttingDown();
     leaving.add(node);
+    List<String> members = term.followers().names();
     // With allow_downscale, its vote is no longer expected when it leaves.
-    boolean expected = quorum.counter().wanted(term.followers().names(), leaving, 0).contains(node);
-    boolean othersStay = staying.remove(node) && !staying.isEmpty();
-    return term.quorate() && expected && othersStay && !hasQuorumWithout(leaving);
+    if (quorum.counter().wanted(members, leaving, 0).contains(node) && !hasQuorumWithout(leaving)) {
+      return "too few voters are connected; start the missing members or the witness first";
+    }
+    List<String> bad = NodeState.unwritable(control.cib(), members);
+    // An unwritable follower has no vote to take away, and its leave causes no election.
+    boolean counts = node.equals(self.name()) || (members.contains(node) && !bad.contains(node));
+    boolean needed = counts && leaving.addAll(bad) && !hasQuorumWithout(leaving);
+    return needed ? DiskHealth.refusal(bad) : null;
   }
 
   void add(String node) {

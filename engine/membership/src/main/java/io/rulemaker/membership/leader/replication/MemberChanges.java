@@ -15,6 +15,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.Collection;
 import java.util.List;
@@ -144,8 +145,11 @@ public final class MemberChanges {
     remaining.remove(name);
     Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
     connected.remove(name);
-    if (quorum.counter().enough(connected, new Voters(remaining, null))) {
-      return null;
+    Voters after = new Voters(remaining, null);
+    if (quorum.counter().enough(connected, after)) {
+      List<String> unwritable = NodeState.unwritable(control.cib(), connected);
+      connected.removeAll(unwritable);
+      return quorum.counter().enough(connected, after) ? null : DiskHealth.refusal(unwritable);
     }
     return ("without '%s' the connected members %s would have no quorum; reconnect or remove the"
             + " lost members first")
