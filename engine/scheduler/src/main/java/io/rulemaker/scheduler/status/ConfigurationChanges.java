@@ -104,10 +104,24 @@ public final class ConfigurationChanges {
     for (int i = 0; i < table.size(); i++) {
       if (!names.canSkip(table.name(i), table.agent(i)) && table.history(i).hasOperations()) {
         for (Primitive resource : names.affected(table.name(i), table.agent(i))) {
-          check(resource, node, table.history(i), recorded.agent(table.agent(i)));
+          if (!isFormerlyUnique(resource, recorded.name(table.name(i)))) {
+            check(resource, node, table.history(i), recorded.agent(table.agent(i)));
+          }
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a history remains from the time when an anonymous clone was globally unique
+   * (AC-24b). No action of the instance with the same number would ever update it.
+   */
+  private boolean isFormerlyUnique(Primitive resource, String historyId) {
+    return historyId.contains(":")
+        && resource.top() instanceof Clone clone
+        && !clone.isUnique()
+        && resource.enclosingBundle() == null
+        && cluster.options().isRulemakerCluster();
   }
 
   private void check(Primitive resource, Node node, RecordedHistory history, AgentName agent) {
