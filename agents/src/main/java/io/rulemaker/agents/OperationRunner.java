@@ -151,9 +151,9 @@ public final class OperationRunner {
 
   /** Rejects an action that a superseded leader sent. Returns true if the action was rejected. */
   boolean rejectIfStale(PerformOperation action) {
-    boolean stale = action.term() < newestTerm;
+    boolean stale = isStale(action);
     if (stale) {
-      refuse(action, "the request is from an outdated leader; the current term is " + newestTerm);
+      refuse(action, outdatedLeader());
     }
     return stale;
   }
@@ -162,8 +162,20 @@ public final class OperationRunner {
     if (action.request().is(Task.STOP)) {
       rejectedStops.add(action.request().resource());
     }
+    report(action, rejection(why));
+  }
+
+  private boolean isStale(PerformOperation action) {
+    return action.term() < newestTerm;
+  }
+
+  private String outdatedLeader() {
+    return "the request is from an outdated leader; the current term is " + newestTerm;
+  }
+
+  private static OperationResult rejection(String why) {
     String reason = "rejected by the node: " + why;
-    report(action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, reason));
+    return OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, reason);
   }
 
   /** Queues a report to be sent after the lock is released. */
@@ -191,7 +203,6 @@ public final class OperationRunner {
       outbox.add(() -> locked(() -> whenDone.accept(action, absent)));
       return;
     }
-    boolean starts = requested.startsInstance();
     if (requested.agent().isRemoteConnection()) {
       outbox.add(() -> locked(() -> whenDone.accept(action, withoutConnection(requested))));
       return;
@@ -202,6 +213,43 @@ public final class OperationRunner {
       migrateIfFound(action, whenDone);
       return;
     }
+    if (requested.recurring() && requested.is(Task.MONITOR)) {
+      monitor(action, whenDone);
+    } else {
+      callAfterOldInstance(action, whenDone);
+    }
+  }
+
+  /**
+   * Runs a recurring monitor. A resource that cannot be restarted, for example an unmanaged one,
+   * still runs with its previous definition. Like a probe, the monitor must find that instance.
+   */
+  private void monitor(
+      PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
+    callAgent(
+        action,
+        started.effectiveRequest(action.request()),
+        (done, result) -> {
+          OperationRequest old = findsNothing(result) ? started.oldMonitor(done.request()) : null;
+          if (old == null) {
+            whenDone.accept(done, result);
+          } else {
+            callAgent(
+                action,
+                old,
+                (ignored, found) -> whenDone.accept(done, findsNothing(found) ? result : found));
+          }
+        });
+  }
+
+  private static boolean findsNothing(OperationResult result) {
+    return result.exitCode() == ExitCode.NOT_RUNNING || result.cannotRun();
+  }
+
+  private void callAfterOldInstance(
+      PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
+    OperationRequest requested = action.request();
+    boolean starts = requested.startsInstance();
     boolean probesDefinition = requested.probes() && !requested.lacksDefinition();
     if (!(starts || probesDefinition) || !started.differsFromStart(requested)) {
       callAgent(action, started.effectiveRequest(requested), whenDone);
@@ -214,7 +262,9 @@ public final class OperationRunner {
         first,
         (done, result) -> {
           boolean agentRemoved = !starts && result.status() == ExecutionStatus.NOT_INSTALLED;
-          if (agentRemoved || !started.differsFromStart(requested)) {
+          if (isStale(action)) {
+            whenDone.accept(action, rejection(outdatedLeader()));
+          } else if (agentRemoved || !started.differsFromStart(requested)) {
             callAgent(action, requested, whenDone);
           } else if (!starts
               && result.showsActive()
@@ -234,7 +284,9 @@ public final class OperationRunner {
     launch(
         withRequest(action, action.request().withTask("monitor")),
         found -> {
-          if (found.showsActive()) {
+          if (isStale(action)) {
+            whenDone.accept(action, rejection(outdatedLeader()));
+          } else if (found.showsActive()) {
             callAgent(action, started.effectiveRequest(action.request()), whenDone);
           } else {
             String reason =

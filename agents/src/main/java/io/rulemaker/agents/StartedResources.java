@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.transition.GraphAction;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -134,6 +135,20 @@ final class StartedResources {
     return TASKS_USING_START_PARAMETERS.contains(requested.type()) || requested.lacksDefinition()
         ? withStartParameters(requested)
         : requested;
+  }
+
+  /**
+   * Returns a recurring monitor with the definition of the last start; null if that is unchanged.
+   * It keeps the operation's own parameters, without which it could miss a failure.
+   */
+  OperationRequest oldMonitor(OperationRequest monitor) {
+    OperationRequest old = withStartParameters(monitor);
+    Map<String, String> parameters = new HashMap<>(old.parameters());
+    for (String name : monitor.meta().getOrDefault(GraphAction.OWN_PARAMETERS, "").split(" ", -1)) {
+      parameters.compute(name, (own, value) -> monitor.parameters().get(own));
+    }
+    old = old.with(old.agent(), parameters, old.meta());
+    return Holdings.concernsService(monitor) && !hasSameDefinition(old, monitor) ? old : null;
   }
 
   /** Returns the request with the agent and parameters that the resource was started with. */

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the local runner with simulated agents and a simulated clock. */
 class OperationRunnerTest {
@@ -352,5 +354,20 @@ class OperationRunnerTest {
     answer(7);
 
     assertEquals(List.of(0, 7), reports.stream().map(each -> each.result().exitCode()).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"monitor", "start", "migrate_to"})
+  void doesNotContinueWithNewDefinitionAfterLeaderChange(String task) {
+    dispatch("web", "start", 0, Map.of());
+    pending.remove(0).accept(OperationResult.done(0));
+    var changed =
+        new OperationRequest(
+            "web", DUMMY, task, 0, "n1", Map.of("fake", "new"), Map.of(), 20_000, 0);
+    runner.perform(new PerformOperation(new TransitionKey(2, 1, 0, "test"), 1, "n1", changed));
+    runner.advanceTerm(2);
+    pending.remove(0).accept(OperationResult.done(0));
+    assertEquals(List.of(), pending);
+    assertEquals(ExecutionStatus.INVALID, reports.get(1).result().status());
   }
 }

@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.transition.GraphAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -354,5 +355,28 @@ class StartedResourcesTest {
     runner.perform(new PerformOperation(new TransitionKey(1, 1, 0, "former"), 0, "n1", stop));
 
     assertEquals(ADDRESS, dispatch("monitor", OTHER, ip(1)).request().agent());
+  }
+
+  @Test
+  void monitorFindsInstanceWithEitherDefinition() {
+    dispatch("start", ADDRESS, ip(1));
+    assertEquals(ExitCode.OK, monitorSecondAddress(Map.of()));
+    up.clear();
+    assertEquals(ExitCode.NOT_RUNNING, monitorSecondAddress(Map.of()));
+    up.add("IPaddr2 10.0.0.2");
+    assertEquals(ExitCode.OK, monitorSecondAddress(Map.of()));
+  }
+
+  @Test
+  void monitorKeepsItsOwnParameters() {
+    dispatch("start", ADDRESS, ip(1));
+    assertEquals(
+        ExitCode.NOT_RUNNING, monitorSecondAddress(Map.of(GraphAction.OWN_PARAMETERS, "ip")));
+  }
+
+  private int monitorSecondAddress(Map<String, String> meta) {
+    var monitor =
+        new OperationRequest("vip", ADDRESS, "monitor", 1000, "n1", ip(2), meta, 20_000, 0);
+    return dispatch(monitor).result().exitCode();
   }
 }

@@ -11,9 +11,11 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
+import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Computes the parameters and meta-attributes of an action (AC-54). */
 public final class ActionAttributes {
@@ -36,7 +38,7 @@ public final class ActionAttributes {
   }
 
   /** Returns the operation's meta-attributes and those that describe its resource and node. */
-  static SortedMap<String, String> meta(Action action) {
+  static SortedMap<String, String> meta(Cluster cluster, Action action) {
     SortedMap<String, String> meta = new TreeMap<>();
     action.meta.forEach(
         (name, value) -> {
@@ -46,6 +48,13 @@ public final class ActionAttributes {
         });
     for (Resource r = action.resource; r != null; r = r.parent) {
       addHierarchyAttributes(r, meta);
+    }
+    if (action.is(Task.MONITOR)
+        && !action.parameters().isEmpty()
+        && cluster.options().isRulemakerCluster()) {
+      meta.put(
+          GraphAction.OWN_PARAMETERS,
+          String.join(" ", new TreeSet<>(action.parameters().keySet())));
     }
     Node node = action.node();
     if (ActionRecords.includesNode(action)) {

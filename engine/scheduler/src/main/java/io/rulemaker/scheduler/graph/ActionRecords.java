@@ -26,7 +26,7 @@ record ActionRecords(Cluster cluster) {
             ? instance(primitive)
             : null,
         ActionAttributes.parameters(cluster, action),
-        ActionAttributes.meta(action),
+        ActionAttributes.meta(cluster, action),
         locked ? action.resource.placement.lock().since() : 0,
         AffectedNodes.downed(action),
         AffectedNodes.maintenance(cluster, action));

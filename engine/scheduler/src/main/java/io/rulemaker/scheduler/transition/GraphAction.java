@@ -34,6 +34,9 @@ public record GraphAction(
    */
   public static final String REPORT_ALL_FAILURES = "report_failures";
 
+  /** The meta-attribute that names a monitor's own parameters (AC-13), separated by spaces. */
+  public static final String OWN_PARAMETERS = "op_parameters";
+
   /**
    * A resource as seen by its node. Agent fields may be missing if the resource exists only in the
    * status.
