@@ -72,6 +72,9 @@ final class HolderResolver {
    */
   private final Set<Holder> disowned = new HashSet<>();
 
+  /** The holders that a probe has just found. If a monitor disagrees, no probe can settle that. */
+  private final Set<Holder> found = new HashSet<>();
+
   private Set<Holder> reported;
   private boolean statusChanged;
   private int probes;
@@ -107,6 +110,7 @@ final class HolderResolver {
     Holder holder = Holder.connected(request.node(), request.resource());
     if (Holdings.determinesState(request)) {
       disowned.remove(holder);
+      found.remove(holder);
     }
     // The result of the action shows the state of the instance, unless the action is refused.
     if (overlooked.containsKey(holder)
@@ -268,10 +272,10 @@ final class HolderResolver {
    * or nodes for which probes are disabled.
    */
   private void findOverlooked(TransitionPlan decision) {
-    // Only an attempt that has failed delays the next one.
-    attempted.removeIf(
-        holder ->
-            overlooked.containsKey(holder) && decision.isActive(holder.resource(), holder.node()));
+    found.removeIf(holder -> !hasHistory(holder.node(), holder.resource()));
+    overlooked.keySet().removeIf(holder -> !decision.isActive(holder.resource(), holder.node()));
+    found.addAll(overlooked.keySet());
+    attempted.removeAll(overlooked.keySet()); // Only a failed attempt delays the next one.
     overlooked.clear();
     migrations.keySet().removeIf(target -> !guard.isHeld(target));
     disowned.removeIf(holder -> !guard.isHeld(holder));
@@ -307,9 +311,10 @@ final class HolderResolver {
   }
 
   private void probeOverlooked() {
+    found.retainAll(overlooked.keySet());
     overlooked.forEach(
         (holder, hold) -> {
-          if (canProbe(holder, hold) && mayAttempt(holder)) {
+          if (!found.contains(holder) && canProbe(holder, hold) && mayAttempt(holder)) {
             probe(probeOf(holder, hold));
           }
         });
@@ -368,7 +373,7 @@ final class HolderResolver {
    */
   boolean awaitsProbe(String node) {
     return overlooked.entrySet().stream()
-        .filter(each -> each.getKey().node().equals(node))
+        .filter(each -> each.getKey().node().equals(node) && !found.contains(each.getKey()))
         .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
   }
 
