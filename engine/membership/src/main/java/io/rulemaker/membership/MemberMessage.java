@@ -405,7 +405,8 @@ public sealed interface MemberMessage extends Message {
    * Carries a resource operation to a member. Heartbeats may overtake it, so they do not show how
    * old it is.
    *
-   * @param instance the service instance that the leader has admitted there; null if there is none
+   * @param instance the service instance that the leader has admitted there. If it is null, the
+   *     member only reports the action as missed, unless it has received it before.
    * @param validUntilMs the {@link Heartbeat#validUntilMs} of a heartbeat sent at the same time
    */
   record Dispatch(Effect.PerformOperation action, @Nullable String instance, long validUntilMs)

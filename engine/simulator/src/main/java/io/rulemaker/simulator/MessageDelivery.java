@@ -87,6 +87,11 @@ public final class MessageDelivery {
     lostTypes.add(type);
   }
 
+  /** Undoes {@link #losesAll}. */
+  public void delivers(Class<? extends Message> type) {
+    lostTypes.remove(type);
+  }
+
   /** Sets the rate of duplicates per 1000 messages. Duplicates arrive up to two seconds late. */
   public void setDuplicateRate(int permille) {
     duplicatesPermille = permille;

@@ -172,4 +172,58 @@ class MissedMessagesTest {
   private static boolean knowsRack(ScriptedCluster.Machine machine) {
     return ScriptedCluster.text(machine.state().cib().child("status")).contains("\"rack\"");
   }
+
+  @Test
+  void repeatsActionWhoseDispatchWasLost() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.virtual.network().delivery().losesAll(MemberMessage.Dispatch.class);
+    moveToC(cluster);
+    cluster.run(12_000); // The first recall is lost too.
+    assertFalse(cluster.nodesOf("db").contains("c"));
+    cluster.virtual.network().delivery().delivers(MemberMessage.Dispatch.class);
+    cluster.run(13_000);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertEquals(List.of(), cluster.fenced);
+  }
+
+  @Test
+  void doesNotRecallRunningAction() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    cluster.startMs = 15_000;
+    moveToC(cluster);
+    cluster.run(20_000);
+    assertEquals(
+        List.of("db_start_0", "db_monitor_10000"),
+        cluster.performed.stream()
+            .filter(each -> each.node().equals("c"))
+            .map(each -> each.request().key())
+            .toList());
+  }
+
+  @Test
+  void doesNotPerformRecalledActionThatArrivesLater() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    PerformOperation earlier =
+        cluster.performed.stream()
+            .filter(each -> each.node().equals("a"))
+            .findFirst()
+            .orElseThrow();
+    var action = new PerformOperation(earlier.key(), earlier.term(), "c", earlier.request());
+    String instance = cluster.virtual.machine("c").service().instance();
+    ScriptedCluster.Machine other = cluster.machine("c");
+    cluster.performed.clear();
+    other.step(new MessageReceived("a", new MemberMessage.Dispatch(action, null, Long.MIN_VALUE)));
+    other.step(
+        new MessageReceived("a", new MemberMessage.Dispatch(action, instance, Long.MAX_VALUE)));
+    assertEquals(List.of(), cluster.performed);
+  }
+
+  private static void moveToC(ScriptedCluster cluster) {
+    cluster.performed.clear();
+    for (String node : List.of("b", "a")) {
+      cluster
+          .machine("a")
+          .ask(new Command.SubmitEvent(new Event.AttributeChanged(node, "standby", "on")));
+    }
+  }
 }

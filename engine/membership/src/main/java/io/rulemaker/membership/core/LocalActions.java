@@ -36,9 +36,14 @@ public final class LocalActions {
     this.replica = replica;
   }
 
+  /** Returns whether an action is new. Each is either performed or rejected, and only once. */
+  public boolean receive(PerformOperation action) {
+    return received.isNew(action);
+  }
+
   /** Passes an action to the resource agents, unless it is a duplicate. */
   public void perform(PerformOperation action) {
-    if (received.isNew(action)) {
+    if (receive(action)) {
       pendingKeys.add(action.key().toString());
       holdings.begin(action);
       out.add(new MemberOutput.Perform(action));

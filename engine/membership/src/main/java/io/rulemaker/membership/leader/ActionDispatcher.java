@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
@@ -28,7 +29,9 @@ import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,6 +44,7 @@ import java.util.stream.Collectors;
 final class ActionDispatcher {
   private static final String NOT_REGISTERED =
       "the action was not dispatched: without quorum, its node cannot be recorded as active";
+  private static final long RECALL_MS = 10_000;
   private static final String OUTDATED = "the cluster changed before the action was dispatched";
 
   private final LocalNode self;
@@ -54,6 +58,7 @@ final class ActionDispatcher {
   private final ExclusionGuard guard;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
+  private final Map<PerformOperation, Long> sentMs = new LinkedHashMap<>();
   private final List<Event> results = new ArrayList<>();
   private final List<PerformOperation> refused = new ArrayList<>();
 
@@ -130,10 +135,22 @@ final class ActionDispatcher {
     guard.recordDispatch(node, action);
     if (node.equals(self.name())) {
       localActions.perform(action);
+    } else if (view.isMember(node)) {
+      sentMs.put(action, self.nowMs());
+      out.send(node, term.followers().dispatchTo(node, action));
     } else {
-      out.send(
-          node,
-          view.isMember(node) ? term.followers().dispatchTo(node, action) : forExecutor(action));
+      out.send(node, forExecutor(action));
+    }
+  }
+
+  /** Asks a responsive member to reject the unanswered actions that it has never received. */
+  void recallLost(String node) {
+    sentMs.keySet().removeIf(action -> !control.controller().isAwaitingResult(action));
+    for (Map.Entry<PerformOperation, Long> sent : sentMs.entrySet()) {
+      if (sent.getKey().node().equals(node) && self.nowMs() - sent.getValue() > RECALL_MS) {
+        sent.setValue(self.nowMs());
+        out.send(node, new Dispatch(sent.getKey(), null, Long.MIN_VALUE));
+      }
     }
   }
 

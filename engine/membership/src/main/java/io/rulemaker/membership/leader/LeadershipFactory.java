@@ -72,6 +72,7 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
             leader.policies(),
             replication,
             loop,
+            dispatcher,
             partition);
     var messages =
         new FollowerMessageHandler(

@@ -211,7 +211,7 @@ final class LeaderMessageHandler {
             || self.nowMs() > Math.min(dispatch.validUntilMs(), following.leaseUntilMs());
     boolean tooLate =
         expired && action.request().type().isActivating() && watchdog.postponesResetWhileIdle();
-    if (replica.term() != action.term() || tooLate) {
+    if (replica.term() != action.term() || dispatch.instance() == null || tooLate) {
       rejectAction(action);
     } else if (!departing) {
       localActions.perform(action);
@@ -224,7 +224,9 @@ final class LeaderMessageHandler {
    * lists this member as a follower.
    */
   private void rejectAction(Message message) {
-    if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {
+    if (message instanceof Effect.PerformOperation action
+        && action.term() == disk.promised()
+        && localActions.receive(action)) {
       localReports.add(action.finished(OperationResult.missed()), null, self.nowMs());
     }
   }
