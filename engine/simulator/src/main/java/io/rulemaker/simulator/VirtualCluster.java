@@ -164,7 +164,7 @@ public final class VirtualCluster {
   /** Removes a member, and reconfigures the executors whose node file lists no remaining member. */
   public void retire(SimulatedMachine machine) {
     machines.remove(machine);
-    retired.add(machine);
+    retired.add(0, machine); // A name refers to the last machine that had it.
     notifyWatchers(watcher -> watcher.retired(machine.name()));
     Set<String> members = machines.stream().map(SimulatedMachine::name).collect(Collectors.toSet());
     executors.forEach(executor -> executor.reconfigureIfStranded(members));

@@ -154,7 +154,7 @@ final class MembershipChanger {
               machine,
               () -> {
                 broken = null;
-                machine.setBroken(true); // finish() may have repaired the machine.
+                machine.keepOff(); // The repair of a fault must not boot it beside its replacement.
                 add(machine.name());
               });
         }
