@@ -152,8 +152,25 @@ final class DowntimeChecker {
         .forEach(entry -> cluster.trace().log("timeline", entry::toString));
     List<Interruption> outages =
         IncidentFinder.in(timeline).stream().flatMap(each -> each.outages().stream()).toList();
-    outages.forEach(this::checkNotInvented);
+    outages.stream()
+        .filter(each -> !endsOnLostNode(each, timeline))
+        .forEach(this::checkNotInvented);
     truth.services().forEach(name -> checkNotMissed(name, timeline, outages));
+  }
+
+  /**
+   * Returns whether the member's last observation was that a service's node is lost, in a cluster
+   * without fencing. The member could not know whether the service kept running there.
+   */
+  private boolean endsOnLostNode(Interruption outage, Timeline timeline) {
+    return !fencing
+        && outage.ongoing()
+        && !observer.serves()
+        && timeline.events().stream()
+            .filter(event -> event.subject().equals(outage.from()))
+            .reduce((earlier, later) -> later)
+            .filter(event -> event.code() == Timeline.Code.NODE_LOST)
+            .isPresent();
   }
 
   /** Checks that the service of a reported outage was down, and still is if that is reported. */
