@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class Controller {
+  private static final String FOLLOW_UP_CAUSE = "policies depend on the completed actions";
   private static final String UNEXECUTED_ACTIONS_CAUSE =
       "actions were left unexecuted because of a dependency cycle";
   private static final String UNEXECUTED_MIGRATION_CAUSE =
@@ -52,7 +53,6 @@ public final class Controller {
   private final ResultProcessor results;
   private final EventHandler events;
   private final DecisionTimer timer;
-  private final FollowUp followUp = new FollowUp();
   private final List<String> causes = new ArrayList<>();
 
   private Settings settings = new Settings(Options.DEFAULT);
@@ -67,11 +67,8 @@ public final class Controller {
   /** The number of pauses that have begun and not ended. */
   private int pauses;
 
-  /** Whether this transition only retries actions that a dependency cycle left unexecuted. */
-  private boolean isRetryForUnexecutedActions;
-
-  /** Whether this transition is the last retry, which stops and starts instead of migrating. */
-  private boolean isRetryWithoutMigration;
+  private List<String> lastCauses = List.of();
+  private long eventsAtDecision;
 
   /**
    * The identity of a controller.
@@ -116,7 +113,7 @@ public final class Controller {
     this.history = new EventRecorder(cib, identity.term());
     this.starter = new ActionStarter(this);
     this.results = new ResultProcessor(this, starter, policies);
-    this.events = new EventHandler(this, results);
+    this.events = new EventHandler(this, this.cib, results, history);
     this.timer = new DecisionTimer(identity.term());
   }
 
@@ -302,6 +299,7 @@ public final class Controller {
     switch (fired.kind()) {
       case ACTION -> results.handleTimeout(fired, step);
       case DECIDE -> timer.markBatchDelayElapsed();
+      case BACKOFF -> {} // The leader ends the pause in the same step.
       case RECHECK -> decideIfIdle(fired, "recheck timer expired");
       case WAKE_UP -> decideIfIdle(fired, "a time condition of a policy changed");
     }
@@ -387,13 +385,10 @@ public final class Controller {
   }
 
   private void executeDecision(TransitionPlan result, Step step) {
-    List<String> reasons = requireNonNull(pendingDecision).causes();
-    isRetryWithoutMigration = reasons.equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
-    isRetryForUnexecutedActions =
-        isRetryWithoutMigration || reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
+    lastCauses = requireNonNull(pendingDecision).causes();
     pendingDecision = null;
     timer.decided();
-    followUp.decided(reasons, history.count());
+    eventsAtDecision = history.count();
     decision = result;
     settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
@@ -405,7 +400,7 @@ public final class Controller {
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));
-    step.add(new Decided(transitions, reasons, decision.summary(), transition.actions()));
+    step.add(new Decided(transitions, lastCauses, decision.summary(), transition.actions()));
   }
 
   private void end(Step step) {
@@ -418,8 +413,8 @@ public final class Controller {
           plan().resourceNames(),
           node -> plan().node(node) != null,
           settings.options().eventHistoryMax);
-      if (!decisionDue && followUp.isDue(plan(), transition().actions(), history.count())) {
-        requestDecision(FollowUp.CAUSE);
+      if (!decisionDue && needsFollowUp()) {
+        requestDecision(FOLLOW_UP_CAUSE);
       }
     }
     releaseLeavingNodes(true, step);
@@ -432,6 +427,16 @@ public final class Controller {
   }
 
   /**
+   * Returns whether the actions may have changed what policies conclude. Only new events justify a
+   * second follow-up, because an action that recurs in every transition would cause a loop.
+   */
+  private boolean needsFollowUp() {
+    boolean acted = transition().actions() > 0 && !lastCauses.contains(FOLLOW_UP_CAUSE);
+    return (plan().timeDependent() || plan().placementDependent())
+        && (acted || history.count() > eventsAtDecision);
+  }
+
+  /**
    * Requests one more decision if actions never ran because of a dependency cycle or a missing
    * prerequisite. The retry may succeed because the other actions changed the cluster state. If the
    * retry leaves a live migration unexecuted, a last one avoids migrations. Logs the actions that
@@ -441,7 +446,8 @@ public final class Controller {
     if (actions.isEmpty()) {
       return;
     }
-    if (!isRetryForUnexecutedActions) {
+    boolean isRetryWithoutMigration = lastCauses.equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
+    if (!isRetryWithoutMigration && !lastCauses.equals(List.of(UNEXECUTED_ACTIONS_CAUSE))) {
       requestDecision(UNEXECUTED_ACTIONS_CAUSE);
       return;
     }
@@ -519,7 +525,7 @@ public final class Controller {
     return transitions;
   }
 
-  boolean isInTransition() {
+  public boolean isInTransition() {
     return transition != null;
   }
 

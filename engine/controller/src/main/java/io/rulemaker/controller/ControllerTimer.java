@@ -30,6 +30,8 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     /** Time-based rules or timeouts must be re-evaluated (L-2, cluster-recheck-interval). */
     RECHECK,
     /** A time condition of a custom policy is due to change its value. */
-    WAKE_UP
+    WAKE_UP,
+    /** The pause in a decision loop has elapsed. */
+    BACKOFF
   }
 }

@@ -13,23 +13,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
-final class EventHandler {
+record EventHandler(
+    Controller controller, WorkingCib cib, ResultProcessor results, EventRecorder history) {
   /** The feature set version of this controller, which members compare for compatibility (L-3). */
   private static final String FEATURE_SET = "3.19.0";
 
   private static final String BECAME_LEADER = " became the leader";
-
-  private final Controller controller;
-  private final WorkingCib cib;
-  private final ResultProcessor results;
-  private final EventRecorder history;
-
-  EventHandler(Controller controller, ResultProcessor results) {
-    this.controller = controller;
-    this.cib = controller.working();
-    this.results = results;
-    this.history = controller.history();
-  }
 
   /** Handles any event except those that control the timing of decisions. */
   void handle(Event event, Step step) {
@@ -163,6 +152,12 @@ final class EventHandler {
   }
 
   private void setAttribute(Event.AttributeChanged event) {
+    if (event.name().equals("shutdown")) {
+      if (cib.isMember(event.node()) && cib.expectedDown(event.node())) {
+        return; // It is too late to cancel: the node would neither leave nor run actions.
+      }
+      controller.postponeLeave(event.node());
+    }
     cib.setAttribute(event);
     // Attributes of a node that has left do not affect the decision.
     if (!event.forAgents() && !cib.expectedDown(event.node())) {

@@ -438,4 +438,14 @@ class ControllerTest extends ControllerSteps {
     step(new Event.TimerFired(rejoined.of(Effect.SetTimer.class).get(0).timer()));
     assertTrue(open("monitor", "db").request().probes());
   }
+
+  @Test
+  void repeatsPermissionToLeaveIfShutdownIsCanceledTooLate() {
+    cluster(true);
+    run();
+    step(new Event.ShutdownRequested("n2"));
+    run();
+    step(new Event.AttributeChanged("n2", "shutdown", null));
+    assertEquals(1, step(new Event.PoliciesChanged()).of(Effect.LetLeave.class).size());
+  }
 }

@@ -27,6 +27,7 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +58,8 @@ public final class LeaderController {
   private final StreamRecorder recorder;
   private final DecisionInputs inputs;
   private final Map<String, Effect.SetTimer> timers = new LinkedHashMap<>();
+  private final LoopBackoff backoff = new LoopBackoff();
+  private long backoffMs;
   private boolean started;
   private long lastDecided;
   private long lastCompleted;
@@ -171,14 +174,41 @@ public final class LeaderController {
   public Effects step(List<Event> events) {
     Invariant.check(term.isActive(), "the controller does not run after its term", term.number());
     Invariant.check(!term.guard().isDeciding(), "the status does not change during a decision");
-    recorder.recordStepStart(events);
-    Effects effects = controller.step(events, self.wallMs());
+    List<Event> all = withBackoff(events);
+    recorder.recordStepStart(all);
+    Effects effects = controller.step(all, self.wallMs());
     recorder.stepped();
     return effects;
   }
 
+  /** Adds the event that begins or ends the pause in a decision loop. */
+  private List<Event> withBackoff(List<Event> events) {
+    if (events.isEmpty() && controller.idle()) {
+      backoff.reset(); // Holders are probed again after a delay of their own.
+    }
+    events.forEach(event -> backoff.observe(event, controller.isInTransition()));
+    long delayMs = backoff.delayMs();
+    List<Event> all = new ArrayList<>(events);
+    if ((backoffMs > 0) != (delayMs > 0)) {
+      all.add(new Event.DecisionsPaused(delayMs > 0));
+    }
+    boolean changed = delayMs != backoffMs;
+    backoffMs = delayMs;
+    if (changed && delayMs > 0) {
+      for (long at : List.of(controller.plan().recheckAt(), controller.plan().wakeUpAt())) {
+        delayMs = at > 0 ? Math.min(delayMs, Math.max(1, at * 1000 - self.wallMs())) : delayMs;
+      }
+      var timer = new ControllerTimer(ControllerTimer.Kind.BACKOFF, term.number(), 0, 0);
+      setTimer(new Effect.SetTimer(timer, delayMs));
+      String text = backoff.describe();
+      note(text, () -> !controller.idle() && text.equals(backoff.describe()));
+    }
+    return all;
+  }
+
   private @Nullable Decision beginDecision(ClusterSnapshot snapshot) {
     policies.begin(snapshot.cib());
+    backoff.beginRound();
     recorder.deciding();
     term.guard().beginDecision();
     requestDecision(snapshot);
