@@ -10,6 +10,8 @@ cluster: |
 steps:
   - unmanage: db
   - operation-fails: {resource: db, node: n3, operation: monitor, rc: 7, times: 100000}
+    wait: 1s
+  - parameters: {resource: db, set: {fake: new}}
     wait: 90s
   - standby: n3
   - manage: db

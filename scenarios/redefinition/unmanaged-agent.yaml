@@ -14,7 +14,7 @@ steps:
       node 2: n2
       node 3: n3
       primitive power stonith:fence_lab
-      primitive db ocf:pacemaker:Dummy meta is-managed=false op monitor interval=10s
+      primitive db ocf:pacemaker:Dummy params fake=new meta is-managed=false op monitor interval=10s
       location home db 100: n3
       location second db 50: n1
     wait: 30s

@@ -1,4 +1,4 @@
-title: A member can shut down although only probes find its unmanaged resource
+title: The cluster converges although only probes find an unmanaged resource
 cluster: |
   node 1: n1
   node 2: n2
@@ -10,7 +10,7 @@ cluster: |
 steps:
   - unmanage: db
   - operation-fails: {resource: db, node: n3, operation: monitor, rc: 7, times: 100000}
+    wait: 1s
+  - parameters: {resource: db, set: {fake: new}}
     wait: 90s
-  - node-leaves: n3
-    wait: 30s
-    expect: {fenced: [], nodes: {n3: offline}}
+    expect: {running: {db: n3}, nothing-moved: true, fenced: []}
