@@ -21,7 +21,7 @@
 /* Durations, in ticks. */
 #define LEASE 1
 #define VOTE_LEASE (2 * LEASE)
-#define MAX_AGE (2 * LEASE) /* until when a heartbeat or an action counts, from its sending */
+#define MAX_AGE (2 * LEASE) /* until when a heartbeat counts, from its sending */
 #define GRACE 1           /* how long a member that nobody counts on keeps feeding */
 #define FEED_INTERVAL 1
 #define WATCHDOG_TIMEOUT 1
@@ -52,7 +52,7 @@
 #define VOTE_EXPIRES 14
 #define GRANT_AGE 15
 #define HEARTBEAT_AGE 16
-#define ACTION_AGE 17
+#define ACTIVATION_RULE 17
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -225,10 +225,21 @@ inline on_claim(n) {
   fi
 }
 
+#define AWAITS_START(k) (delayed.type == START && delayed.to == k && delayed.epoch == wire.epoch)
+
+/* A fenced member gains standing only after a FetchRequest, which follows all actions. */
+inline readmit(leader, node) {
+  if
+  :: AWAITS_START(node) && member[leader].stopped[node] -> clear(delayed)
+  :: else
+  fi
+}
+
 inline on_grant(n) {
   if
   :: LEADS(n) && wire.epoch == member[n].promised ->
        member[n].answered[wire.from] = THROUGH(LEASE); /* delayed only without the gate GRANT_AGE */
+       readmit(n, wire.from);
        member[n].stopped[wire.from] = false
   :: else
   fi;
@@ -241,6 +252,10 @@ inline on_heartbeat(n) {
   :: OBEYS(n, wire.epoch) ->
        i = (GATE(HEARTBEAT_AGE) -> wire.age : 0);
        counted_on = (runs_on == n && wire.counts -> REMAINING(MAX_AGE, i) : counted_on);
+       if
+       :: wire.counts && AWAITS_START(n) -> delayed.age = 0; readmit(wire.from, n)
+       :: else
+       fi;
        respond(ALIVE)
   :: else -> clear(wire)
   fi
@@ -256,9 +271,13 @@ inline on_alive(n) {
   clear(wire)
 }
 
+/*
+ * A start needs standing. An idle member's standing is kept as the age of the start: at best, a
+ * heartbeat was sent with it, and each heartbeat that overtakes it renews the standing.
+ */
 inline on_start(n) {
   if
-  :: OBEYS(n, wire.epoch) && (wire.age <= MAX_AGE || !GATE(ACTION_AGE)) ->
+  :: OBEYS(n, wire.epoch) && (wire.age <= MAX_AGE || !GATE(ACTIVATION_RULE)) ->
        start_resource(n);
        counted_on = REMAINING(MAX_AGE, wire.age)
   :: else

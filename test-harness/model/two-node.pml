@@ -37,6 +37,10 @@
 #define VOTE_RESTARTS_WAIT 12
 #define CONFIRM_ON_NEWEST 13
 #define VOTER_SURVIVED 14
+#define RECEIVED_IN_MEMORY 15
+#define ONE_DISK 16
+#define DISCARD_RESTARTS_WAIT 17
+#define DISCARD_CHECK 18
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -56,10 +60,16 @@
 #define JOINING 1
 #define INTRODUCED 2
 
+#define ON_DISK 1
+#define IN_MEMORY 2
+
 typedef Member {
   bool off;
   byte instance;
+  bool unadmitted;         /* no leader has received a vote of this instance */
   byte promised, version;  /* on disk */
+  byte unwritten;          /* a version that is only in memory; 0 if there is none */
+  bool discarded;          /* it has discarded the last version that it received in this term */
 
   bool seen[MEMBERS];      /* that member has seen all members; only a leader knows it of others */
   byte status[2], status_term;
@@ -68,7 +78,7 @@ typedef Member {
   /* As a leader. */
   bool leads;
   byte follower[MEMBERS];
-  bool stored[MEMBERS];    /* that follower has stored the uncommitted version */
+  byte stored[MEMBERS];    /* where that follower has the uncommitted version; 0 if nowhere */
   byte committed;
   bool awaits_voter;       /* it has no vote, and no voter has responded since its last fencing */
 
@@ -79,6 +89,7 @@ typedef Member {
 Member member[MEMBERS];
 byte used_terms;           /* a bit set: no two elections have the same term */
 byte restarts;
+byte full_disks;           /* a bit set: with -DFULL_DISK, these store votes but no configuration */
 byte runs_on = NOBODY;
 bool requested, acknowledged;
 #ifdef FIND_FAILOVER
@@ -103,12 +114,46 @@ byte i, j;                 /* loop indexes; 0 between steps */
 #define CANNOT_WRITE(n, k) (PRESENT(n, k) || IS_DOWN(n, k) || !GATE(SOLE_WRITER))
 #define MAY_WRITE(n) \
   (QUORATE(n) && CANNOT_WRITE(n, 0) && CANNOT_WRITE(n, 1) && !member[n].awaits_voter)
-#define WRITING(n) (member[n].version != member[n].committed)
-#define HAS_STORED(n, k) (k == n || !PRESENT(n, k) || member[n].stored[k] || !GATE(STORED_BY_ALL))
+#define IS_FULL(k) (full_disks & (1 << k))
+#define LATEST(n) (member[n].unwritten -> member[n].unwritten : member[n].version)
+#define WRITING(n) (LATEST(n) != member[n].committed)
+#define HAS_STORED(n, k) (k == n || !PRESENT(n, k) || member[n].stored[k] || \
+  !GATE(STORED_BY_ALL) || (IS_FULL(k) && !GATE(RECEIVED_IN_MEMORY)))
+#define ON_A_DISK(n) \
+  (!member[n].unwritten || member[n].stored[(n + 1) % 2] == ON_DISK || !GATE(ONE_DISK))
 #define NEWEST MAX(MAX(member[0].version, member[1].version), member[LAST].version)
 
 #define TAKES_ACTIONS(n, k) (k == n || (member[n].follower[k] == INTRODUCED && OBEYS(k, n)))
 #define IS_STOPPED(n, k) (IS_DOWN(n, k) || (TAKES_ACTIONS(n, k) && runs_on != k))
+
+/* ---- Disks ---- */
+
+/* A macro, because Spin cannot pass these long expressions to an inline. */
+#define STORE(k, value) \
+  member[k].unwritten = (value); \
+  member[k].version = (IS_FULL(k) -> member[k].version : member[k].unwritten); \
+  member[k].unwritten = (member[k].unwritten == member[k].version -> 0 : member[k].unwritten)
+
+/* A vote stores the configuration in memory too, or else discards it. */
+inline write_vote(voter) {
+  STORE(voter, LATEST(voter));
+  if
+  :: member[voter].unwritten ->
+       printf("%d discards version %d\n", voter, member[voter].unwritten);
+       member[voter].unwritten = 0;
+       member[voter].seen[voter] = member[voter].seen[voter] && !GATE(DISCARD_RESTARTS_WAIT)
+  :: else
+  fi;
+  member[voter].discarded = false
+}
+
+/* The vote cannot be stored either, so it is withdrawn, and the member stays in its term. */
+inline fail_to_vote(n) {
+  IS_FULL(n) && member[n].unwritten ->
+  write_vote(n);
+  end_term(n);
+  member[n].discarded = true
+}
 
 /* ---- Terms and votes ---- */
 
@@ -126,7 +171,7 @@ inline end_term(n) {
   fi;
   EACH_MEMBER(j) {
     member[n].follower[j] = ABSENT;
-    member[n].stored[j] = false;
+    member[n].stored[j] = 0;
     member[n].seen[j] = j == n && member[n].seen[j]
   }
   j = 0
@@ -136,6 +181,10 @@ inline end_term(n) {
 inline vote(k, n) {
   printf("%d votes for %d in term %d\n", k, n, member[n].promised);
   end_term(k);
+  if
+  :: member[k].promised != member[n].promised -> write_vote(k)
+  :: else
+  fi;
   member[k].promised = member[n].promised;
   if
   :: IS_VOTER(k) && IS_VOTER(n) ->
@@ -149,7 +198,8 @@ inline vote(k, n) {
 inline receive_vote(n, k) {
   printf("%d receives the vote of %d\n", n, k);
   member[n].follower[k] = JOINING;
-  member[n].stored[k] = false;
+  member[k].unadmitted = false;
+  member[n].stored[k] = 0;
   member[n].seen[k] = CAN_ATTEST(k) && member[k].seen[k];
   if
   :: GATE(OUTLIVED_FENCING) && member[n].target == k &&
@@ -182,6 +232,10 @@ inline campaign(n, term) {
   !(used_terms & (1 << term)) ->
   printf("%d campaigns in term %d\n", n, term);
   used_terms = used_terms | (1 << term);
+  write_vote(n);
+#ifdef RECOUNT
+  count(n); /* a leader counts its former followers during its re-election */
+#endif
   end_term(n);
   member[n].promised = term;
   member[n].follower[n] = JOINING
@@ -196,7 +250,7 @@ inline request_vote(n, k) {
   :: d_step { MAY_VOTE(k, n) ->
        vote(k, n);
        receive_vote(n, k);
-       member[n].version = MAX(member[n].version, member[k].version);
+       STORE(n, MAX(LATEST(n), member[k].version));
        member[n].status_term = MAX(member[n].status_term, member[k].status_term);
        EACH_VOTER(j) { member[n].status[j] = MAX(member[n].status[j], member[k].status[j]) }
        j = 0
@@ -206,7 +260,7 @@ inline request_vote(n, k) {
 
 inline take_over(n) {
   member[n].leads = true;
-  member[n].committed = member[n].version;
+  member[n].committed = LATEST(n);
   if
   :: GATE(VOTE_REVIVES_PEER) && member[n].voted_for_peer > member[n].status_term ->
        member[n].status[1 - n] = member[n].status[1 - n] & ~1 /* lost, and no longer down */
@@ -243,7 +297,7 @@ inline elect(n) {
   (about == k || PRESENT(n, about) || member[k].status[about] <= member[n].status[about])
 
 inline admit(n, k) {
-  LEADS(n) && MAY_VOTE(k, n) && member[k].version <= member[n].version &&
+  LEADS(n) && MAY_VOTE(k, n) && member[k].version <= LATEST(n) &&
   !(PRESENT(n, k) && OBEYS(k, n) && member[k].status_term != 0) &&
   KNOWS_NO_MORE(k, n, 0) && KNOWS_NO_MORE(k, n, 1) ->
   vote(k, n);
@@ -257,7 +311,7 @@ inline admit(n, k) {
 
 inline drop(leader, node) {
   member[leader].follower[node] = ABSENT;
-  member[leader].stored[node] = false;
+  member[leader].stored[node] = 0;
   member[leader].seen[node] = false
 }
 
@@ -265,6 +319,7 @@ inline heartbeat(n, k) {
   PRESENT(n, k) && OBEYS(k, n) && !member[k].seen[k] &&
   (GATE(ONLY_VOTERS_RECORD) -> ATTESTS(n, n) : SAW_ALL(n)) &&
   (member[k].version >= member[n].committed || !GATE(CURRENT_CONFIGURATION)) &&
+  !member[k].unadmitted && (!member[k].discarded || !GATE(DISCARD_CHECK)) &&
   (member[k].status_term == member[n].promised || !GATE(CURRENT_STATUS)) ->
   printf("%d learns from %d that all members were seen\n", k, n);
   member[k].seen[k] = true
@@ -287,10 +342,11 @@ inline send_status(n, k) {
 
 inline replicate(n, k) {
   PRESENT(n, k) && OBEYS(k, n) &&
-  (member[k].version != member[n].version || member[n].stored[k] != WRITING(n)) ->
-  printf("%d stores version %d\n", k, member[n].version);
-  member[k].version = member[n].version;
-  member[n].stored[k] = WRITING(n)
+  (member[k].version != LATEST(n) || member[n].stored[k] != WRITING(n)) ->
+  printf("%d receives version %d\n", k, LATEST(n));
+  STORE(k, LATEST(n));
+  member[k].discarded = false;
+  member[n].stored[k] = (WRITING(n) -> (member[k].unwritten -> IN_MEMORY : ON_DISK) : 0)
 }
 
 /* ---- Fencing ---- */
@@ -322,7 +378,7 @@ inline finish_fencing(n, k) {
 /* The operator runs "fence confirm", which also ends the wait for that member. */
 inline confirm_down(n, k) {
   LEADS(n) && MEMBERS == 2 && member[k].off && !PRESENT(n, k) &&
-  (member[n].version == NEWEST || !GATE(CONFIRM_ON_NEWEST)) ->
+  (LATEST(n) >= NEWEST || !GATE(CONFIRM_ON_NEWEST)) ->
   printf("the operator confirms to %d that %d is down\n", n, k);
   member[n].status[k] = DOWN(member[k].instance);
   member[n].seen[n] = true;
@@ -333,18 +389,19 @@ inline confirm_down(n, k) {
 
 inline write(n, adds_change) {
   MAY_WRITE(n) && !WRITING(n) &&
-  (adds_change -> !requested : member[n].version < WRITTEN(member[n].promised, false)) ->
+  (adds_change -> !requested : LATEST(n) < WRITTEN(member[n].promised, false)) ->
   requested = requested || adds_change;
-  member[n].version = WRITTEN(member[n].promised, adds_change || HAS_CHANGE(member[n].version));
-  printf("%d writes version %d\n", n, member[n].version)
+  STORE(n, WRITTEN(member[n].promised, adds_change || HAS_CHANGE(LATEST(n))));
+  printf("%d writes version %d\n", n, LATEST(n))
 }
 
 inline commit(n) {
-  MAY_WRITE(n) && WRITING(n) && HAS_STORED(n, 0) && HAS_STORED(n, 1) && HAS_STORED(n, LAST) ->
-  printf("%d commits version %d\n", n, member[n].version);
-  member[n].committed = member[n].version;
-  acknowledged = acknowledged || HAS_CHANGE(member[n].version);
-  EACH_MEMBER(j) { member[n].stored[j] = false }
+  MAY_WRITE(n) && WRITING(n) && ON_A_DISK(n) &&
+  HAS_STORED(n, 0) && HAS_STORED(n, 1) && HAS_STORED(n, LAST) ->
+  printf("%d commits version %d\n", n, LATEST(n));
+  member[n].committed = LATEST(n);
+  acknowledged = acknowledged || HAS_CHANGE(LATEST(n));
+  EACH_MEMBER(j) { member[n].stored[j] = 0 }
   j = 0
 }
 
@@ -365,6 +422,7 @@ inline crash(n) {
   end_fencing(n);
   end_term(n);
   member[n].seen[n] = false;
+  member[n].unwritten = 0; member[n].discarded = false;
   member[n].status[0] = 0; member[n].status[1] = 0; member[n].status_term = 0;
   member[n].voted_for_peer = 0
 }
@@ -384,6 +442,9 @@ inline restart(n) {
   restarts++;
   crash(n);
   member[n].instance++;
+#if defined(FULL_DISK) && !defined(ANY_INSTANCE)
+  member[n].unadmitted = true;
+#endif
   if
   :: member[n].off -> EACH_MEMBER(i) { drop(i, n) }
   :: else
@@ -424,6 +485,11 @@ proctype Service(byte n) {
        :: d_step { write(n, false) }
        :: d_step { write(n, true) }
        :: d_step { commit(n) }
+#endif
+#ifdef FULL_DISK
+       :: d_step { full_disks = full_disks ^ (1 << n); printf("full disks: %d\n", full_disks) }
+       :: d_step { member[n].unwritten -> STORE(n, LATEST(n)) }
+       :: d_step { fail_to_vote(n) }
 #endif
        :: d_step { power_off(n) }
        :: d_step { restart(n) }

@@ -41,22 +41,23 @@
 
 /* Safety gates. -DREMOVED=name removes one, which must produce a counterexample. */
 #define LATE_WRITE_CHECK 1
-#define STALL_CHECK 2
+#define ACTIVATION_RULE 2
 #define LASTING_DEADLINE 3
 #define CLOCK_FIRST 4
 #define DETECTION_GRACE 5
 #define CLOSE_AFTER_LAST_FEED 6
+#define ACCEPTANCE_ENDS_IDLE 7
+#define DEADLINE_BEFORE_PROMISE 8
 #ifndef REMOVED
 #define REMOVED 0
 #endif
 #define GATE(name) (REMOVED != name)
 
 short now;
-short standing_until = LOST;
 short reset_at = DEVICE;
 short deadline = GRACE;         /* kept in /run */
 bool open = true;
-short stall;                    /* what the feeder has noticed */
+bool idle;
 
 #define RUNS (now < reset_at)
 #ifdef SURVIVOR
@@ -66,9 +67,9 @@ short elected_at = LOST + LOSS - 4 * LEASE / 3 + 9;
 #else
 short elected_at = LOST + ELECTION;
 #endif
-#define COUNTED_ON (now <= standing_until || now >= elected_at)
+#define COUNTED_ON (now <= LOST || now >= elected_at)
 #else
-#define COUNTED_ON (now <= standing_until)
+#define COUNTED_ON (now <= LOST)
 #endif
 
 /* Opening, writing and closing all restart the countdown. */
@@ -114,7 +115,7 @@ mtype = { NEVER, BEFORE_WRITE, AFTER_WRITE };
 /* WatchdogFeeder.tick, which stalls at most once. */
 inline tick(stalls) {
   if
-  :: COUNTED_ON ->
+  :: COUNTED_ON || idle ->
        if
        :: stalls == BEFORE_WRITE && !GATE(CLOCK_FIRST) -> may_stall()
        :: else
@@ -137,7 +138,7 @@ inline tick(stalls) {
        :: now - INTERVAL > deadline && GATE(LATE_WRITE_CHECK) -> RUNS -> close()
        :: else
        fi
-  :: now > deadline && now >= deadline + DEVICE - CLOSE_MARGIN - stall -> close()
+  :: now > deadline && now >= deadline + DEVICE - CLOSE_MARGIN -> close()
   :: now > deadline && now >= reset_at + INTERVAL - CLOSE_MARGIN && GATE(CLOSE_AFTER_LAST_FEED) ->
        close()
   :: else
@@ -171,25 +172,40 @@ active proctype Service() {
 
 #else
 
-/* A service that blocks has been reset, which is a valid end (pan -E). */
+/* An idle member extends its deadline without standing. One lease of that is enough to matter. */
+inline stay_idle() {
+  do
+  :: now < LOST + LEASE -> pass_tick()
+  :: RUNS -> tick(NEVER)
+  :: break
+  od
+}
+
+/* A service that blocks has been reset or stays idle, which are valid ends (pan -E). */
 active proctype Service() {
-  short due;
   if
-  :: /* It stalls any number of times, is killed, and is restarted. */
-     do
-     :: RUNS -> tick(BEFORE_WRITE)
-     :: RUNS -> tick(AFTER_WRITE)
-     :: RUNS -> pass_tick()
-     :: RUNS -> close(); deadline = (GATE(LASTING_DEADLINE) -> deadline : now + GRACE)
-     od
-  :: /* It is idle, and one stall delays the action that it has accepted. */
+  :: skip /* It runs the resource already. */
+  :: /* It accepts an activation between two ticks. The agent may run at any later time. */
+     idle = true;
+     stay_idle();
+     COUNTED_ON || !GATE(ACTIVATION_RULE);
+     if
+     :: !GATE(ACCEPTANCE_ENDS_IDLE) -> stay_idle()
+     :: else
+     fi;
+     idle = false
+  :: /* It sets its first deadline, which needs no standing. The fencing follows its promise. */
      may_stall();
-     standing_until = LOST + now;
-     stall = (now > 2 * INTERVAL && GATE(STALL_CHECK) -> now - INTERVAL : 0);
-     do
-     :: RUNS -> tick(NEVER); sleep(INTERVAL)
-     od
-  fi
+     now <= LOST || !GATE(DEADLINE_BEFORE_PROMISE);
+     deadline = now + GRACE
+  fi;
+  /* It stalls any number of times, is killed, and is restarted. */
+  do
+  :: RUNS -> tick(BEFORE_WRITE)
+  :: RUNS -> tick(AFTER_WRITE)
+  :: RUNS -> pass_tick()
+  :: RUNS -> close(); deadline = (GATE(LASTING_DEADLINE) -> deadline : now + GRACE)
+  od
 }
 
 #endif

@@ -22,7 +22,9 @@ class ProtocolModelTest {
         "timing",
         "timing-shorter-wait",
         "two-node-two-elections",
-        "two-node-no-vote-record");
+        "two-node-no-vote-record",
+        "record-watchdog",
+        "record-no-standing");
   }
 
   static List<String> otherChecks() throws IOException {
