@@ -69,7 +69,7 @@
   section: action-dispatch
   edits:
     - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'replication.isRegistered(action.node())'
+      find: 'nodes.stream().allMatch(registry::isRecorded)'
       replace: 'true'
 
 - name: dispatch-to-awaited-executor
@@ -77,9 +77,9 @@
   section: action-dispatch
   executors: true
   edits:
-    - class: io.rulemaker.membership.leader.registry.RegistrationBarrier
-      find: '!view.isMember(node) && !term.followers().isIntroduced(node)'
-      replace: 'false'
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'term.followers().isIntroduced(action.node())'
+      replace: 'true'
 
 - name: exclusion-check-ignored
   safeguard: A start, promotion or migration is sent only if it passes the exclusion check.
@@ -118,13 +118,13 @@
 
 - name: late-action-accepted
   safeguard: >-
-    An idle member with an armed watchdog rejects an activation that is more than two leases old.
-  section: action-dispatch
+    A member with a watchdog deadline accepts an activation only while it has standing.
+  section: activation-rule
   witness: true
   edits:
-    - class: io.rulemaker.membership.voter.LeaderMessageHandler
-      find: '|| tooLate'
-      replace: ''
+    - class: io.rulemaker.membership.core.ActivationRule
+      find: '!watchdog.hasDeadline()'
+      replace: 'true'
 
 - name: duplicate-action-performed
   safeguard: A node performs a duplicated action only once.

@@ -3,51 +3,56 @@
   section: mutual-exclusion
   edits:
     - class: io.rulemaker.membership.leader.registry.ExclusionGuard
-      find: 'put(node, new NodeRecord(Contact.LEFT, left));'
+      find: 'put(node, new Entry(Contact.LEFT, left));'
       replace: ''
 
 - name: migration-target-not-ready
   safeguard: >-
-    A live migration begins only after its target is committed as a holder and, with a watchdog, has
-    acknowledged it.
-  section: mutual-exclusion
+    A live migration begins only after its target has reserved the instance.
+  section: live-migration
   edits:
     - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'this::isReadyForMigration'
-      replace: 'target -> true'
+      find: 'action.request().migrationTarget() == null'
+      replace: 'true'
 
 - name: holder-counts-as-stopped
-  safeguard: A member that is listed in committed-holders never counts as stopped.
+  safeguard: >-
+    A member that shuts down with a hold is never recorded as down.
   section: planned-stops
-  test: io.rulemaker.membership.PlannedStopTest#migrationTargetIsFencedDespiteItsRecordedStop
-  reason: >-
-    A run would need the target of a live migration to lose quorum and shut down before the
-    migration ends, and a new leader to inherit that stop before any commit.
   edits:
-    - class: io.rulemaker.membership.leader.registry.StoppedMembers
-      find: 'members.remove(holder.node())'
-      replace: '{}'
+    - class: io.rulemaker.membership.NodeRecord
+      find: 'running.isEmpty()'
+      replace: 'true'
+    - class: io.rulemaker.membership.leader.registry.NodeRegistry
+      find: 'contact == null || !recordsApplied'
+      replace: 'true'
+
+- name: reservation-released-early
+  safeguard: >-
+    No probe or stop releases a reservation while the migration may still be running.
+  section: live-migration
+  test: io.rulemaker.membership.MigrationReservationTest#probeBeforeTheArrivalDoesNotReleaseTheTarget
+  edits:
+    - class: io.rulemaker.membership.leader.registry.ExclusionGuard
+      find: 'hasState(target, Hold.State.RESERVED) &&'
+      replace: 'false &&'
 
 - name: returning-member-awaits-no-commit
   safeguard: >-
-    A stopped member that returns receives no activation until a quorum has committed a newer
-    version.
-  section: planned-stops
+    A new instance receives no action until a quorum has recorded it.
+  section: node-records
   test: io.rulemaker.membership.PlannedStopTest#returningMemberStartsNothingInTheVersionOfItsStop
-  reason: >-
-    A run would need a member to stop and return while its leader has no quorum, without an
-    election or any other change that causes a commit.
   edits:
-    - class: io.rulemaker.membership.leader.registry.StoppedMembers
-      find: 'Set.copyOf(uncommitted.keySet())'
-      replace: 'Set.of()'
+    - class: io.rulemaker.membership.NodeRecord
+      find: 'Objects.equals(instance, current.instance)'
+      replace: 'true'
 
 - name: unreliable-stops-trusted
   safeguard: >-
-    Recorded stops are discarded without fencing, with no-quorum-policy=ignore, and with two_node
-    and no witness.
-  section: planned-stops
+    No node is recorded as down without fencing, with no-quorum-policy=ignore, and with two_node and
+    no witness.
+  section: node-records
   edits:
-    - class: io.rulemaker.membership.leader.registry.StoppedMembers
-      find: 'return self.options(committed.cib())'
-      replace: 'return true || self.options(committed.cib())'
+    - class: io.rulemaker.membership.leader.registry.NodeRegistry
+      find: 'return !quorum.counter().usesTwoNodeQuorum()'
+      replace: 'return true || !quorum.counter().usesTwoNodeQuorum()'

@@ -1,9 +1,39 @@
 - name: fenced-instance-admitted
-  safeguard: An instance that was fenced and reconnects is not admitted.
+  safeguard: >-
+    An instance that was fenced and reconnects is not admitted.
   section: fencing
   edits:
-    - class: io.rulemaker.membership.voter.MessageHandler
-      find: 'rejectsFenced(sender, message)'
+    - class: io.rulemaker.membership.leader.registry.NodeRegistry
+      find: 'byDevice ?'
+      replace: 'false ?'
+
+- name: restart-ends-fencing
+  safeguard: >-
+    A fencing also applies to the later instances that inherit its resources.
+  section: fencing
+  edits:
+    - class: io.rulemaker.membership.Incarnation
+      find: 'previous != null'
+      replace: 'false'
+
+- name: recovery-before-fencing-is-committed
+  safeguard: >-
+    With storage fencing, a resource is recovered only after a quorum has recorded the fencing.
+  section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#recoveryWaitsUntilTheFencingIsCommitted
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'registry.areFencingsRecorded()'
+      replace: 'true'
+
+- name: unfencing-before-commit
+  safeguard: >-
+    A leader with quorum unfences a node only after it has committed its record.
+  section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#unfencingWaitsUntilTheReturnIsCommitted
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'unfences && !isReady(action)'
       replace: 'false'
 
 - name: fencing-applies-to-later-instance
@@ -15,7 +45,7 @@
       find: '!fencing.hasTargetRestarted()'
       replace: 'true'
     - class: io.rulemaker.membership.leader.FencingHandler
-      find: 'known == null ? !term.followers().has(target) : known.equals(targetInstance)'
+      find: 'admitted == null || admitted.equals(targetInstance)'
       replace: 'true'
 
 - name: watchdog-wait-without-quorum
@@ -36,8 +66,7 @@
     - class: io.rulemaker.fencing.watchdog.WatchdogFeeder
       find: 'store.load()'
       replace: >-
-        store.load().map(old -> new WatchdogState(old.timeoutMs(), NO_DEADLINE,
-        old.migrationTarget()))
+        store.load().map(old -> new WatchdogState(old.timeoutMs(), NO_DEADLINE))
 
 - name: watchdog-released-before-commit
   safeguard: >-
@@ -80,10 +109,14 @@
       replace: 'heartbeat.quorate(), false);'
 
 - name: commitment-kept-after-shutdown
-  safeguard: A member that shuts down with resources running loses its watchdog commitment.
+  safeguard: >-
+    A member that shuts down with resources running loses its watchdog promise.
   section: watchdog-fencing
   witness: true
   edits:
-    - class: io.rulemaker.membership.leader.registry.WatchdogPromises
-      find: 'guard.contact(node) == Holder.Contact.LEFT'
+    - class: io.rulemaker.membership.NodeRecord
+      find: 'fenced, null, running'
+      replace: 'fenced, watchdog, running'
+    - class: io.rulemaker.membership.NodeRecord
+      find: '(left && watchdog != null)'
       replace: 'false'

@@ -101,7 +101,7 @@
   test: io.rulemaker.membership.MutualExclusionTest#memberThatLeftResourceRunningIsRemovedOnlyOnceItIsDown
   edits:
     - class: io.rulemaker.membership.leader.replication.MemberChanges
-      find: '(committed.activeNodes().contains(name) || leftResources)'
+      find: '(committed.nodes().get(name).mayRun() || leftResources)'
       replace: 'false'
     - class: io.rulemaker.membership.leader.replication.MemberChanges
       find: 'String what = "member " + name + " was removed";'
@@ -118,8 +118,8 @@
   test: io.rulemaker.harness.sim.MemberChangesTest#rejectsRemovalOfUnknownMemberOrMemberNeededForQuorum
   edits:
     - class: io.rulemaker.membership.leader.replication.MemberChanges
-      find: 'quorum.counter().enough(connected, new Voters(remaining, null))'
-      replace: 'true'
+      find: 'Voters after = new Voters(remaining, null);'
+      replace: 'Voters after = new Voters(connected, null);'
     - class: io.rulemaker.membership.leader.replication.MemberChanges
       find: 'if (!other.equals(name))'
       replace: 'if (false)'

@@ -282,7 +282,7 @@ public final class OperationRunner {
   private void migrateIfFound(
       PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     launch(
-        withRequest(action, action.request().withTask("monitor")),
+        action.with(action.request().withTask("monitor")),
         found -> {
           if (isStale(action)) {
             whenDone.accept(action, rejection(outdatedLeader()));
@@ -328,20 +328,26 @@ public final class OperationRunner {
       PerformOperation action,
       OperationRequest request,
       BiConsumer<PerformOperation, OperationResult> whenDone) {
-    PerformOperation performed = withRequest(action, request);
+    PerformOperation performed = action.with(request);
     try {
       started.recordBegin(request);
     } catch (IOException e) {
       String reason = "cannot record the resource in the runtime directory: " + e.getMessage();
-      OperationResult failed = OperationResult.error(reason);
-      outbox.add(() -> locked(() -> finish(performed, failed, whenDone)));
+      finishLater(performed, OperationResult.error(reason), whenDone);
       return;
     }
-    launch(performed, result -> finish(performed, result, whenDone));
+    if (request.reserves()) {
+      finishLater(performed, OperationResult.done(ExitCode.OK), whenDone);
+    } else {
+      launch(performed, result -> finish(performed, result, whenDone));
+    }
   }
 
-  private static PerformOperation withRequest(PerformOperation action, OperationRequest request) {
-    return new PerformOperation(action.key(), action.term(), action.node(), request);
+  private void finishLater(
+      PerformOperation done,
+      OperationResult result,
+      BiConsumer<PerformOperation, OperationResult> whenDone) {
+    outbox.add(() -> locked(() -> finish(done, result, whenDone)));
   }
 
   /** Records a result. An instance is released only if no former definition finds it active. */
@@ -355,7 +361,7 @@ public final class OperationRunner {
       return;
     }
     launch(
-        withRequest(done, formerProbe),
+        done.with(formerProbe),
         found -> {
           if (found.showsActive()) {
             callAgent(done, started.withStartParameters(done.request()), whenDone);

@@ -22,7 +22,7 @@ import java.util.Set;
 final class ResourceQueue {
   /** Operations that do not change the resource. */
   private static final Set<String> READ_ONLY_TASKS =
-      Set.of("monitor", "notify", "meta-data", "validate-all");
+      Set.of("monitor", "notify", "meta-data", "validate-all", OperationRequest.RESERVE);
 
   private final OperationRunner owner;
   private final Queue<Entry> waiting = new ArrayDeque<>();

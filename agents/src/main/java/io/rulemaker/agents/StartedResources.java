@@ -175,9 +175,10 @@ final class StartedResources {
    * @throws IOException if the agent must not be called
    */
   void recordBegin(OperationRequest request) throws IOException {
-    if (request.type().isActivating() && !request.agent().isFenceDevice()) {
+    if (request.activates()) {
       Hold hold = Hold.of(request, null).mergedWith(holdOf(request));
-      HeldResource entry = held.entryAfter(request, hold, request.startsInstance());
+      HeldResource entry =
+          held.entryAfter(request, hold, request.startsInstance() || request.reserves());
       store.keep(entry);
       Hold before =
           Hold.possible(request.resource(), request.agent(), false).mergedWith(holdOf(request));

@@ -307,7 +307,8 @@ class StartedResourcesTest {
     dispatch("start", ADDRESS, ip(1));
     dispatch("promote", ADDRESS, ip(1));
     assertEquals(
-        new Hold("vip", ADDRESS, true, Hold.State.CONFIRMED, null, null), stored.get("vip").hold());
+        new Hold("vip", ADDRESS, true, Hold.State.CONFIRMED, null, Map.of(), null),
+        stored.get("vip").hold());
   }
 
   @Test

@@ -73,6 +73,7 @@ class ArchitectureTest {
           "ServiceLog",
           "StartedFiles",
           "UnitOverride",
+          "RestartGuard",
           "WatchdogStateFile",
           // These classes write logs and diagnostics, for which fsync would delay configuration
           // writes.

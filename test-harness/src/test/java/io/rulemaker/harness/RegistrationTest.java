@@ -93,7 +93,7 @@ class RegistrationTest {
                             .getOwner()
                             .getSimpleName()
                             .matches("\\w*MessageHandler|ExecutorNode")),
-        "Every node ignores %s. See 'Adding a message' in docs/design/protocol.md.");
+        "Every node ignores %s. See 'Adding a message' in docs/design/messages.md.");
   }
 
   @Test

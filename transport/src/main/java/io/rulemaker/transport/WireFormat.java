@@ -44,7 +44,7 @@ import java.util.Optional;
  */
 public final class WireFormat {
   /** The schema version that is written, and the highest that can be read. */
-  public static final int SCHEMA = 1;
+  public static final int SCHEMA = 2;
 
   /** The message types and sealed hierarchies of them. All simple names must be unique. */
   static final List<Class<?>> KINDS =

@@ -71,6 +71,7 @@ class WireFormatTest {
               true,
               Hold.State.CONFIRMED,
               "web1",
+              Map.of(),
               null));
 
   private static final TransitionKey KEY = new TransitionKey(3, 17, 7, "u-u-i-d");
@@ -191,8 +192,7 @@ class WireFormatTest {
         new MemberMessage.FetchRequest(129, 3, true, MemberMessage.StatusScope.ALL),
         new MemberMessage.SnapshotProbe(129, 2),
         new MemberMessage.SnapshotProbeResponse(129, 2),
-        new MemberMessage.Dispatch(
-            new Effect.PerformOperation(KEY, 4, "web1", REQUEST), "web1#3", 1_767_225_601_700L),
+        new MemberMessage.Dispatch(new Effect.PerformOperation(KEY, 4, "web1", REQUEST), "web1#3"),
         new WitnessMessage.WitnessVoteRequest(
             "web1",
             129,
@@ -222,7 +222,6 @@ class WireFormatTest {
             new ConfigurationVersion(0, 129, 7, 3),
             41,
             List.of("web3"),
-            List.of("web2"),
             1_000,
             /* watchdogsReleased= */ false,
             Map.of("web2#1", 1_767_225_599_700L)),
@@ -233,7 +232,7 @@ class WireFormatTest {
             14_000,
             "site.drl:3: unknown fact",
             /* recovering= */ true,
-            /* migrationTarget= */ false,
+            /* received= */ 0,
             1_767_225_600_002L),
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
@@ -519,8 +518,8 @@ class WireFormatTest {
   @Test
   void reportsReasonForUnreadableMessage() {
     assertEquals(
-        "message has schema version 2, but this node supports 1 to 1; upgrade this node",
-        message("{\"schema\":2,\"body\":{\"is\":\"ShutdownRequested\",\"node\":\"n\"}}"));
+        "message has schema version 3, but this node supports 1 to 2; upgrade this node",
+        message("{\"schema\":3,\"body\":{\"is\":\"ShutdownRequested\",\"node\":\"n\"}}"));
     assertTrue(message("\u0000\u0001garbage").startsWith("malformed message: "));
     assertEquals("the message has no body", message("{\"schema\":1}"));
     assertEquals("the message has no type", message("{\"schema\":1,\"body\":{\"node\":\"n\"}}"));

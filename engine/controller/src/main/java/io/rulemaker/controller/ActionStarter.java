@@ -182,7 +182,8 @@ final class ActionStarter {
 
   private void fence(GraphAction action, Step step) {
     // The controller does not know the voters, so it allows for the longer wait.
-    long watchdogMs = controller.watchdogMs(action.node(), false);
+    long watchdogMs =
+        controller.watchdogMs(controller.watchdogPromise(action.node()).orElse(null), false);
     FencingRequest request =
         ActionRequestFactory.fencing(action, controller.fencingTimeoutMs(), watchdogMs);
     step.add(new FenceNode(controller.key(action.id(), 0), term, request));

@@ -10,8 +10,8 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.Decided;
 import io.rulemaker.controller.Effect.LetLeave;
 import io.rulemaker.controller.Effect.Note;
-import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.TransitionEnded;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.controller.status.NodeState;
@@ -171,10 +171,21 @@ public final class Controller {
    *
    * @param witnessPair whether the only voters are the leader, that node and a witness
    */
-  public long watchdogMs(String node, boolean witnessPair) {
-    return watchdogPromise(node)
-        .map(promise -> settings.watchdogWaitMs(promise, witnessPair))
-        .orElse(0L);
+  public long watchdogMs(@Nullable WatchdogPromise promise, boolean witnessPair) {
+    return promise == null ? 0 : settings.watchdogWaitMs(promise, witnessPair);
+  }
+
+  /** Returns the {@code migrate_from} that completes a {@code migrate_to} of the last decision. */
+  public OperationRequest arrivalOf(OperationRequest departure) {
+    String target = requireNonNull(departure.migrationTarget());
+    return plan().graph().actions().stream()
+        .filter(each -> each.is(Task.MIGRATE_FROM) && each.isResourceOperation())
+        .filter(
+            each ->
+                each.primitive().id().equals(departure.resource()) && target.equals(each.node()))
+        .map(ActionRequestFactory::operation)
+        .findFirst()
+        .orElse(departure);
   }
 
   /** Returns the cluster's {@code stonith-timeout}, in ms. */
@@ -463,9 +474,9 @@ public final class Controller {
     return new TransitionKey(action, transitions, targetRc, identity.id());
   }
 
-  /** Returns whether the current transition is still waiting for the result of an operation. */
-  public boolean isAwaitingResult(PerformOperation operation) {
-    return actionInFlight(operation.key()) != null;
+  /** Returns whether the current transition is still waiting for the result of an action. */
+  public boolean isAwaitingResult(@Nullable TransitionKey key) {
+    return actionInFlight(key) != null;
   }
 
   /** Returns the in-flight action of the current transition that has the given key, or null. */

@@ -29,6 +29,11 @@ public sealed interface Effect extends Message {
       Require.present(request, "request");
     }
 
+    /** Returns the same action with another request. */
+    public PerformOperation with(OperationRequest other) {
+      return new PerformOperation(key, term, node, other);
+    }
+
     /** Returns the event that reports the result of this action. */
     public Event.OperationFinished finished(OperationResult result) {
       return new Event.OperationFinished(key, node, request, result);

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * an action may activate it until an agent reports that it has stopped.
  *
  * <p>The node's operation runner stores its holdings durably. The member thread and the leader each
- * continue a copy with the same actions and results; the leader receives only the {@link Hold}s,
- * because parameters may be secret.
+ * continue a copy with the same actions and results; the leader receives only the {@link Hold}s.
  */
 public final class Holdings {
   /** What the finished actions have left active, by instance ID. */
@@ -94,11 +93,16 @@ public final class Holdings {
             && result.status() == ExecutionStatus.DONE
             && result.exitCode() == ExitCode.OK;
     if (hold == null) {
-      held.remove(request.resource());
-      definitions.remove(request.resource());
+      remove(request.resource());
     } else {
-      put(entryAfter(request, hold, reloaded || request.startsInstance()));
+      put(entryAfter(request, hold, reloaded || request.startsInstance() || request.reserves()));
     }
+  }
+
+  /** Releases what the finished actions have left active of an instance. */
+  public void remove(String instance) {
+    held.remove(instance);
+    definitions.remove(instance);
   }
 
   /** Adds a hold, without weakening an existing one. */
@@ -121,7 +125,7 @@ public final class Holdings {
   public void begin(PerformOperation action) {
     OperationRequest request = action.request();
     String key = action.key().toString();
-    if (concernsService(request) && request.type().isActivating()) {
+    if (request.activates()) {
       add(Hold.of(request, key));
     } else if (unfinished.containsKey(request.resource()) && mayRelease(request)) {
       unfinished.get(request.resource()).add(new Unfinished(key, null));
@@ -139,11 +143,6 @@ public final class Holdings {
     if (ran && concernsService(done.request())) {
       record(done.request(), done.result());
     }
-  }
-
-  /** Returns whether a node's holdings show the state of an instance once it has this result. */
-  public static boolean determinesState(OperationFinished done) {
-    return hasRun(done.result()) && determinesState(done.request());
   }
 
   /** Returns whether the result of an operation will show the state of its instance. */
@@ -178,6 +177,11 @@ public final class Holdings {
     if (queue.stream().allMatch(each -> each.effect() == null)) {
       unfinished.remove(resource);
     }
+  }
+
+  /** Returns whether an activation has been accepted and has no result yet. */
+  public boolean isActivating() {
+    return !unfinished.isEmpty();
   }
 
   /** Describes what a graceful shutdown leaves running, for the log. */

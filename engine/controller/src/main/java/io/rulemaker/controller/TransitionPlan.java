@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
  *     because of their {@code requires} setting; empty if fencing is disabled
  * @param parameterReaders for each primitive, the executors that may receive its parameters
- * @param migratableResources the ids of the primitives that support live migration
  * @param hints the conditions that require an operator, one line each
  */
 public record TransitionPlan(
@@ -65,7 +63,6 @@ public record TransitionPlan(
     Map<String, Set<String>> activeInstances,
     Set<String> unfencedResources,
     Map<String, Set<String>> parameterReaders,
-    Set<String> migratableResources,
     List<Problem> problems,
     List<String> hints,
     PolicyReport policies) {
@@ -121,10 +118,6 @@ public record TransitionPlan(
         activeInstances(cluster),
         unfencedResources(cluster),
         parameterReaders(cluster),
-        cluster.primitives().stream()
-            .filter(primitive -> primitive.config.migratable())
-            .map(primitive -> InstanceIds.stripInstanceNumber(primitive.id))
-            .collect(Collectors.toSet()),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
         PolicyReport.of(cluster));
@@ -176,15 +169,10 @@ public record TransitionPlan(
     return readers;
   }
 
-  /**
-   * Returns whether an executor may receive the parameters of a resource instance.
-   *
-   * @param arriving whether a live migration may have moved the instance to the executor
-   */
-  public boolean mayReceiveParameters(String executor, String instance, boolean arriving) {
+  /** Returns whether an executor may receive the parameters of a resource instance. */
+  public boolean mayReceiveParameters(String executor, String instance) {
     String id = InstanceIds.stripInstanceNumber(instance);
-    return parameterReaders.getOrDefault(id, Set.of()).contains(key(executor))
-        || (arriving && migratableResources.contains(id));
+    return parameterReaders.getOrDefault(id, Set.of()).contains(key(executor));
   }
 
   /** Returns the node with the given name, ignoring case, or null if there is none. */

@@ -1,14 +1,11 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A member's promise to fence itself (L-32). Enabling watchdog fencing in the configuration is not
@@ -23,42 +20,22 @@ public record WatchdogPromise(long deviceMs, long lossDetectionMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/lossDetectionMs}. */
   public static final String ATTRIBUTE = WatchdogOptions.PROMISE_ATTRIBUTE;
 
-  /** The attribute of the CIB root that holds the committed promises, as {@code node=promise}. */
-  private static final String COMMITTED = "watchdog-promises";
-
-  /** Reads the promises from the root of a stored CIB, by node name; ignores invalid entries. */
-  public static Map<String, WatchdogPromise> readAll(Element cib) {
-    Map<String, WatchdogPromise> promises = new TreeMap<>();
-    for (String entry : cib.get(COMMITTED, "").split(" ")) {
-      int equals = entry.lastIndexOf('=');
-      if (equals > 0) {
-        parse(entry.substring(equals + 1))
-            .ifPresent(promise -> promises.put(entry.substring(0, equals), promise));
-      }
-    }
-    return promises;
-  }
-
-  /** Replaces the promises in the root of a CIB that is about to be stored. */
-  public static void writeAll(Element cib, Map<String, WatchdogPromise> promises) {
-    String entries =
-        promises.entrySet().stream()
-            .map(entry -> entry.getKey() + "=" + entry.getValue().value())
-            .sorted()
-            .collect(Collectors.joining(" "));
-    cib.set(COMMITTED, entries.isEmpty() ? null : entries);
-  }
+  private static final Pattern FORMAT = Pattern.compile("([0-9]{1,9})/([0-9]{1,9})");
 
   static Optional<WatchdogPromise> of(NodeState state) {
-    return parse(state.attribute(ATTRIBUTE, /* forAgents= */ true));
+    // A client can overwrite the attribute, which only displays the committed promise.
+    return Optional.ofNullable(state.attribute(ATTRIBUTE, /* forAgents= */ true))
+        .filter(FORMAT.asMatchPredicate())
+        .map(WatchdogPromise::parse);
   }
 
-  private static Optional<WatchdogPromise> parse(@Nullable String value) {
-    if (value == null || !value.matches("[0-9]{1,9}/[0-9]{1,9}")) {
-      return Optional.empty();
+  /** Reverses {@link #value}, or throws {@link IllegalArgumentException}. */
+  public static WatchdogPromise parse(String value) {
+    Matcher parts = FORMAT.matcher(value);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("expected TIMEOUT/LOSS-DETECTION in ms");
     }
-    String[] parts = value.split("/");
-    return Optional.of(new WatchdogPromise(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
+    return new WatchdogPromise(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
   }
 
   /** Returns a copy whose loss detection time is at least the given value, in ms. */
@@ -66,15 +43,9 @@ public record WatchdogPromise(long deviceMs, long lossDetectionMs) {
     return new WatchdogPromise(deviceMs, Math.max(lossDetectionMs, otherMs));
   }
 
-  /** Returns the promise with the longer of each timeout, which is safe in place of either. */
-  public WatchdogPromise extendedTo(WatchdogPromise other) {
-    return new WatchdogPromise(
-        Math.max(deviceMs, other.deviceMs), Math.max(lossDetectionMs, other.lossDetectionMs));
-  }
-
   /** Returns whether a wait that is derived from this promise is long enough for the other one. */
   public boolean covers(WatchdogPromise other) {
-    return equals(extendedTo(other));
+    return deviceMs >= other.deviceMs && lossDetectionMs >= other.lossDetectionMs;
   }
 
   /** Returns how long after the start of fencing the member is certain to have reset, in ms. */

@@ -55,7 +55,7 @@ class ControllerTest extends ControllerSteps {
 
     step(new Event.OperationFinished(probe.key(), other.node(), other.request(), expected(other)));
 
-    assertTrue(controller.isAwaitingResult(probe));
+    assertTrue(controller.isAwaitingResult(probe.key()));
   }
 
   @Test

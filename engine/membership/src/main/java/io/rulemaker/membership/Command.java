@@ -82,7 +82,7 @@ public sealed interface Command extends Message {
    *     unknown. The leader compares this time too, because an isolated member may have written a
    *     different configuration with the same version number.
    * @param forced whether the change overrides the validation of the admin API. The cluster's own
-   *     checks still apply, except the one for deletions during a live migration.
+   *     checks still apply.
    * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
    */
   record ChangeConfiguration(

@@ -116,7 +116,9 @@ public sealed interface MemberInput {
   /** The wall clock was stepped. The offset is wall-clock time minus monotonic time. */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
-  /** The watchdog device confirmed its timeout; 0 means that this node cannot self-fence. */
+  /**
+   * The watchdog has a timeout and a feeding deadline; 0 means that this node cannot self-fence.
+   */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
   /** A timer set by {@link MemberOutput.SetTimer} has expired. */

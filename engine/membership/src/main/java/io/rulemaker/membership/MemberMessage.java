@@ -137,7 +137,9 @@ public sealed interface MemberMessage extends Message {
       implements MemberMessage {
     public FetchResponse {
       Require.present(vote, "vote");
-      cib = cib == null ? null : Require.document(cib, "cib");
+      if (cib != null) {
+        NodeRecords.of(Require.document(cib, "cib"));
+      }
       reports = Require.all(reports, "reports");
       pendingActions = Require.all(pendingActions, "pendingActions");
       holds = Require.all(holds, "holds");
@@ -186,7 +188,6 @@ public sealed interface MemberMessage extends Message {
    * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
    *     been sent
    * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
-   * @param migrationTargets the nodes on which a live migration may activate a resource
    * @param lossDetectionMs the cluster-wide loss detection time, which the receivers adopt
    * @param watchdogsReleased whether a committed configuration disables watchdog fencing
    * @param respondedMs when each follower sent the last response that the leader has received, on
@@ -202,7 +203,6 @@ public sealed interface MemberMessage extends Message {
       ConfigurationVersion version,
       long statusNumber,
       List<String> fencingTargets,
-      List<String> migrationTargets,
       long lossDetectionMs,
       boolean watchdogsReleased,
       Map<String, Long> respondedMs)
@@ -215,7 +215,7 @@ public sealed interface MemberMessage extends Message {
       Require.term(term, "term");
       followers = Require.all(followers, "followers");
       fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
-      migrationTargets = Require.copyOrEmpty(migrationTargets, "migrationTargets");
+
       respondedMs = Require.all(respondedMs, "respondedMs");
       Require.present(version, "version");
     }
@@ -244,7 +244,8 @@ public sealed interface MemberMessage extends Message {
    * @param policyProblem why the follower cannot use the policies in its configuration; null if it
    *     can
    * @param recovering whether it is a non-voting follower because it has not caught up yet
-   * @param migrationTarget whether it knows that it is the target of a live migration
+   * @param received the number of the last {@link Replicate} of this term, even if it is not stored
+   *     yet; 0 if there is none, and -1 if it was discarded
    * @param respondedMs the send time on its own clock; echoed in {@link Heartbeat}
    */
   record HeartbeatResponse(
@@ -254,7 +255,7 @@ public sealed interface MemberMessage extends Message {
       long watchdogMs,
       @Nullable String policyProblem,
       boolean recovering,
-      boolean migrationTarget,
+      long received,
       long respondedMs)
       implements MemberMessage {
     public HeartbeatResponse {
@@ -303,7 +304,7 @@ public sealed interface MemberMessage extends Message {
    */
   record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
     public Replicate {
-      Require.document(cib, "cib");
+      NodeRecords.of(Require.document(cib, "cib"));
     }
   }
 
@@ -402,14 +403,12 @@ public sealed interface MemberMessage extends Message {
   record SnapshotProbeResponse(long term, long number) implements MemberMessage {}
 
   /**
-   * Carries a resource operation to a member. Heartbeats may overtake it, so they do not show how
-   * old it is.
+   * Carries a resource operation to a member.
    *
    * @param instance the service instance that the leader has admitted there. If it is null, the
    *     member only reports the action as missed, unless it has received it before.
-   * @param validUntilMs the {@link Heartbeat#validUntilMs} of a heartbeat sent at the same time
    */
-  record Dispatch(Effect.PerformOperation action, @Nullable String instance, long validUntilMs)
+  record Dispatch(Effect.PerformOperation action, @Nullable String instance)
       implements MemberMessage {
     public Dispatch {
       Require.present(action, "action");

@@ -333,7 +333,6 @@ public sealed interface Reply extends Message {
    * @param tookMs its duration in ms; 0 if pending or unknown
    * @param deviceDigest a digest of the configuration of the devices that fenced the node; null if
    *     none did
-   * @param instance the service instance that the devices fenced; null if unknown or none
    * @param watchdogWait how the watchdog wait ended; null unless that determined the outcome
    * @param fellBack whether it succeeded only after a device had failed
    */
@@ -346,7 +345,6 @@ public sealed interface Reply extends Message {
       String detail,
       long tookMs,
       @Nullable String deviceDigest,
-      @Nullable String instance,
       @Nullable WatchdogWait watchdogWait,
       boolean fellBack) {
     /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
@@ -365,7 +363,7 @@ public sealed interface Reply extends Message {
         String outcome,
         String detail,
         long tookMs) {
-      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, null, false);
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, false);
     }
 
     public Fencing {
@@ -375,17 +373,7 @@ public sealed interface Reply extends Message {
 
     Fencing withoutDetail() {
       return new Fencing(
-          target,
-          action,
-          origin,
-          atMs,
-          outcome,
-          "",
-          tookMs,
-          deviceDigest,
-          instance,
-          watchdogWait,
-          fellBack);
+          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, watchdogWait, fellBack);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

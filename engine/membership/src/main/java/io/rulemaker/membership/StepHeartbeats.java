@@ -72,7 +72,6 @@ public final class StepHeartbeats {
         last.version(),
         last.statusNumber(),
         last.fencingTargets(),
-        last.migrationTargets(),
         last.lossDetectionMs(),
         last.watchdogsReleased(),
         last.respondedMs());

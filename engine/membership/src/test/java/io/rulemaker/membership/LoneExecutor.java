@@ -81,7 +81,6 @@ final class LoneExecutor {
             new ConfigurationVersion(0, 0, 0, 0),
             0,
             List.of(),
-            List.of(),
             1_000,
             /* watchdogsReleased= */ false,
             Map.of()));

@@ -24,7 +24,6 @@ class StepHeartbeatsTest {
         new ConfigurationVersion(0, term, 1, 0),
         7,
         List.of("d"),
-        List.of(),
         1_000,
         /* watchdogsReleased= */ true,
         Map.of("b-1", 900L));
@@ -76,7 +75,6 @@ class StepHeartbeatsTest {
             /* allMembersSeen= */ true,
             new ConfigurationVersion(0, 64, 1, 0),
             7,
-            List.of(),
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,

@@ -69,7 +69,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +89,7 @@ public final class NodeService {
   private static final long POLL_INTERVAL_MS = 1_000;
 
   private final NodeClocks clocks = new NodeClocks();
-  private final String instance = UUID.randomUUID().toString();
+  private final String instance;
 
   /** Runs short tasks that do not access the data directory. */
   private final NodeTimers timers = new NodeTimers(2);
@@ -157,6 +156,8 @@ public final class NodeService {
     SbdGuard.requireSeparateWatchdog(config.watchdog());
     manager.awaitHost(this::hostObstacle);
 
+    this.restartGuard = new RestartGuard(config.runtimePath("running"));
+    this.instance = nextInstance();
     Participant member = participant(document);
     this.lossDetection = member.lossDetection();
     this.loop =
@@ -201,7 +202,6 @@ public final class NodeService {
             publisher(DiskHealth.ATTRIBUTE),
             () -> current.writeLimitMs(lossDetection));
     this.sbd = new SbdGuard(current, publisher(SbdReport.ATTRIBUTE), config.runtimePath("sbd"));
-    this.restartGuard = new RestartGuard(config.runtimePath("running"));
 
     ClientRequestRouter requests =
         new ClientRequestRouter(
@@ -305,6 +305,14 @@ public final class NodeService {
     }
   }
 
+  private String nextInstance() throws CommandFailure {
+    try {
+      return restartGuard.nextInstance(new StartedFiles(config.runtimePath("started")).load());
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.TEMPORARY, e.getMessage(), e);
+    }
+  }
+
   private Members configuredMembers() {
     return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
   }
@@ -349,7 +357,7 @@ public final class NodeService {
    */
   public void start() throws CommandFailure {
     LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
-    boolean wasClean = restartGuard.mark();
+    boolean wasClean = restartGuard.mark(instance);
     ThreadPriority.raise();
     loop.start();
     watchdog.start(memberTimers);

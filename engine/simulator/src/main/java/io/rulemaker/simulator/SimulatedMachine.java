@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Incarnation;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
@@ -150,7 +151,7 @@ public final class SimulatedMachine {
   }
 
   /** Returns the store of started resources, which is held in memory and lost on power-off. */
-  StartedResourceStore started() {
+  public StartedResourceStore started() {
     return new StartedResourceStore.InMemory(started);
   }
 
@@ -327,7 +328,11 @@ public final class SimulatedMachine {
     if (!on || frozen || needsReboot || serves()) {
       return;
     }
-    String instance = name + "-" + cluster.nextIncarnation(name);
+    String instance =
+        Incarnation.nextInstance(
+            name + "-" + cluster.nextIncarnation(name),
+            service == null ? null : service.instance(),
+            started.values());
     log(() -> "service started as " + instance);
     MemberSettings settings =
         new MemberSettings(name, VirtualCluster.NAME, quorum, localLossDetectionMs, instance);

@@ -92,8 +92,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   private void tickWatchdog() {
     feeder.tick(() -> member.selfFencing(machine.nowMs()), 0);
-    if (feeder.confirmedTimeoutMs() != watchdogMs) {
-      watchdogMs = feeder.confirmedTimeoutMs();
+    if (feeder.promisedTimeoutMs() != watchdogMs) {
+      watchdogMs = feeder.promisedTimeoutMs();
       step(new MemberInput.WatchdogArmed(watchdogMs));
     }
   }

@@ -39,7 +39,7 @@ class AwaitedExecutorsTest {
     cluster.settle();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     cluster.settle();
-    assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c x y", cluster.machine("b").nodesUp());
     assertEquals(List.of(), cluster.fenced);
     return cluster;
   }

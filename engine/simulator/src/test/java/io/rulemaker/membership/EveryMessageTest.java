@@ -83,10 +83,10 @@ class EveryMessageTest {
 
   @Test
   void protocolReferenceListsEveryMessage() throws IOException {
-    String document = Files.readString(Path.of("../../docs/design/protocol.md"));
+    String document = Files.readString(Path.of("../../docs/design/messages.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
       String name = "`" + type.getSimpleName() + "`";
-      assertTrue(document.contains(name), "Add " + name + " to docs/design/protocol.md.");
+      assertTrue(document.contains(name), "Add " + name + " to docs/design/messages.md.");
     }
   }
 }

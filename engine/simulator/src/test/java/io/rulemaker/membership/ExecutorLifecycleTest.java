@@ -107,7 +107,7 @@ class ExecutorLifecycleTest {
     assertEquals(Set.of(node), cluster.nodesOf("db"));
     assertEquals(
         Set.of(new Holder(node, Holder.Contact.LEFT, "db", false)),
-        Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+        cluster.machine("b").records().leftRunning());
     assertEquals(List.of(), cluster.fenced);
   }
 

@@ -414,14 +414,14 @@ class ExecutorNodeTest {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     Machine other = other(cluster, host);
-    assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c x y", cluster.machine("b").nodesUp());
     other.answer(new Command.SubmitEvent(new Event.ShutdownRequested(other.name)));
     cluster.until(() -> other.left != null);
     cluster.settle();
-    assertEquals("a b c " + host.name, cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c " + host.name, cluster.machine("b").nodesUp());
     host.powerOff();
     cluster.settle();
-    assertEquals("a b c", cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c", cluster.machine("b").nodesUp());
   }
 
   /**
@@ -447,15 +447,15 @@ class ExecutorNodeTest {
     x.answer(new Command.SubmitEvent(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null && cluster.nodesOf("db").equals(Set.of("y")));
     cluster.settle();
-    assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c y", cluster.machine("b").nodesUp());
     cluster.fencingWorks(false);
     cluster.machine("b").diskWorks(false);
     // Cut the links to b, so that b does not learn what runs on x.
     List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b"));
     x.start();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
-    assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
-    assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));
+    assertEquals("a b c y", cluster.machine("b").nodesUp());
+    assertEquals("a b c x y", cluster.machine("c").nodesUp());
     x.pause(true);
     for (String name : List.of("a", "c")) {
       cluster.machine(name).kill();

@@ -5,19 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.ScriptedCluster.Machine;
-import io.rulemaker.membership.leader.registry.ExclusionGuard;
-import io.rulemaker.simulator.ActualState;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -258,22 +253,6 @@ class ExecutorParametersTest {
     assertFalse(receivedPassword(resource));
   }
 
-  /** An executor receives the parameters of an arriving instance, so it must not invent one. */
-  @Test
-  void executorCannotClaimMigrationToItself() {
-    ExclusionGuard guard = new ExclusionGuard(List.of());
-    AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
-    Map<String, String> meta = Map.of("migrate_target", "x");
-
-    guard.admit("x", "x1", 0, List.of(new Hold("db", agent, false, Hold.State.STARTED, "x", null)));
-
-    assertFalse(guard.isArriving("x", "db"));
-    assertEquals(
-        Optional.empty(),
-        ExclusionGuard.arrivalOf(
-            new OperationRequest("db", agent, "migrate_to", 0, "x", Map.of(), meta, 1_000, 0)));
-  }
-
   @Test
   void stopsResourceThatIsBannedWhileItRunsOnExecutor() {
     start(BAN.replace("-INFINITY", "100"));
@@ -306,20 +285,5 @@ class ExecutorParametersTest {
     assertEquals(1, cluster.nodesOf("db").size());
     assertFalse(cluster.nodesOf("db").contains("x"));
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
-  }
-
-  @Test
-  void stopsBannedResourceThatHasArrivedByMigration() {
-    start(BAN, true);
-    String source = cluster.nodesOf("db").iterator().next();
-    cluster.virtual.actualState().place("x", "db", ActualState.Service.RUNNING);
-
-    claim(source, "db", "migrate_to");
-    Event standby = new Event.AttributeChanged(source, "standby", "on");
-    cluster.machine("a").answer(new Command.SubmitEvent(standby));
-    cluster.settle();
-
-    assertEquals(1, cluster.nodesOf("db").size());
-    assertFalse(cluster.nodesOf("db").contains("x"));
   }
 }

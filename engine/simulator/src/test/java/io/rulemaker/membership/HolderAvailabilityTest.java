@@ -11,7 +11,6 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.AgentFault;
 import java.util.List;
@@ -111,7 +110,7 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     refresh();
     assertEquals(List.of(), cluster.fenced);
     assertEquals(Set.of(), reportedHolders());
-    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+    assertEquals(Set.of(), cluster.machine("b").records().leftRunning());
   }
 
   @Test

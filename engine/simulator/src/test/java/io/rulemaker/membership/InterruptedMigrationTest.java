@@ -2,7 +2,6 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
@@ -10,11 +9,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.membership.leader.registry.ExclusionGuard;
-import io.rulemaker.scheduler.model.Holder;
-import io.rulemaker.simulator.AgentFault;
 import io.rulemaker.simulator.Watcher;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -47,30 +42,6 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     Element change = parse(configuration).child("configuration");
     cluster.machine("a").ask(new Command.ChangeConfiguration(null, change, "t", "test"));
     cluster.run(5_000);
-  }
-
-  @Test
-  void nextLeaderKnowsTargetOfMigrationWithoutItsSource() {
-    start(migratableOn("a"));
-    List<Holder> committed = new ArrayList<>();
-    interruptMigration(
-        migratableOn("c"),
-        Task.MIGRATE_TO,
-        () -> committed.addAll(Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED)));
-    ExclusionGuard next = new ExclusionGuard(committed);
-    next.admit("b", "b-1", 0, List.of());
-    next.admit("c", "c-1", 0, List.of());
-    OperationRequest start =
-        cluster.performed.stream()
-            .map(PerformOperation::request)
-            .filter(request -> request.is(Task.START) && request.resource().equals("db"))
-            .findFirst()
-            .orElseThrow();
-
-    assertEquals(
-        Set.of(Holder.connected("c", "db")), next.obstacles("b", start, true, node -> false));
-    assertRunsOn("c");
-    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
   }
 
   @Test
@@ -128,6 +99,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     return cluster.performed.stream()
         .map(PerformOperation::request)
         .filter(request -> request.resource().equals("db") && request.node().equals(node))
+        .filter(request -> !request.reserves())
         .map(OperationRequest::task)
         .toList();
   }
@@ -196,131 +168,5 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
 
     assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
     assertFalse(tasksOn("c").contains("stop"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void resourceIsDeletedOnlyAfterItsMigrationIsResolved(boolean fencing) {
-    String options = "property stonith-enabled=" + fencing + "\n";
-    start(migratableOn("a") + options);
-    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
-    configure(migratableOn("c") + options);
-
-    Reply reply = cluster.machine("b").answer(changeTo(options));
-    cluster.machine("a").powerOff();
-    cluster.run(60_000);
-
-    assertEquals(Set.of(), reportedHolders());
-    String reason = assertInstanceOf(Reply.Refused.class, reply).text();
-    assertTrue(reason.contains("live migration to c"), reason);
-    assertRunsOn("c");
-    configure(options);
-    assertRunsOn();
-    assertEquals(Set.of(), reportedHolders());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void resourceIsNotMigratedWhileItsDeletionIsReplicated(boolean fencing) {
-    String options = "property stonith-enabled=" + fencing + "\n";
-    start(migratableOn("a") + options);
-    cluster.setDiskLatency(200);
-
-    cluster.machine("a").ask(changeTo(options));
-    cluster
-        .machine("a")
-        .ask(new Command.SubmitEvent(new Event.AttributeChanged("a", "standby", "true")));
-    for (int i = 0; i < 40; i++) {
-      cluster.run(50);
-      assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
-    }
-
-    assertFalse(tasksOn("a").contains("migrate_to"));
-    assertRunsOn();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"Delay", "Dummy params state=other"})
-  void resourceIsRedefinedOnlyAfterItsMigrationIsResolved(String definition) {
-    start(migratableOn("a"));
-    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
-    configure(migratableOn("c"));
-    String changed = migratableOn("c").replace("Dummy", definition);
-
-    Reply reply = cluster.machine("b").answer(changeTo(changed).withOverrides(true, 0));
-    cluster.machine("a").powerOff();
-    cluster.run(60_000);
-
-    String reason = assertInstanceOf(Reply.Refused.class, reply).text();
-    assertTrue(reason.contains("live migration to c"), reason);
-    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(changeTo(changed)));
-    cluster.run(60_000);
-    assertRunsOn("c");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "rsc_template t Dummy params state=old\nprimitive db @t meta allow-migrate=true",
-        "primitive db Dummy meta allow-migrate=true\ngroup g db params state=old"
-      })
-  void inheritedParametersCannotChangeDuringMigration(String resources) {
-    start(resources + "\nlocation home db 100: a\n");
-    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
-    String moved = resources + "\nlocation home db 100: c\n";
-    configure(moved);
-
-    Reply reply = cluster.machine("b").answer(changeTo(moved.replace("=old", "=new")));
-
-    assertTrue(assertInstanceOf(Reply.Refused.class, reply).text().contains("live migration to c"));
-  }
-
-  @Test
-  void resourceIsNotMigratedWithParametersThatAreBeingReplaced() {
-    start(migratableOn("a"));
-    cluster.setDiskLatency(200);
-    configure(migratableOn("a") + "property stonith-enabled=false\n");
-    String changed = migratableOn("a").replace("Dummy", "Dummy params state=other");
-
-    cluster.machine("a").ask(changeTo(changed + "property stonith-enabled=false\n"));
-    submit(new Event.AttributeChanged("a", "standby", "true"));
-
-    assertRunsOn("c");
-    assertTrue(
-        cluster.performed.stream()
-            .map(PerformOperation::request)
-            .filter(each -> each.is(Task.MIGRATE_TO))
-            .allMatch(each -> each.parameters().containsKey("state")));
-  }
-
-  @Test
-  void confirmingLostTargetPermitsDeletion() {
-    start(migratableOn("a"));
-    cluster.fencingWorks(false);
-    interruptMigration(migratableOn("c"), Task.MIGRATE_TO, cluster.machine("c")::powerOff);
-    Reply reply = cluster.machine("b").answer(changeTo(""));
-    assertTrue(assertInstanceOf(Reply.Refused.class, reply).text().contains("fence confirm c"));
-
-    cluster.machine("b").answer(new Command.ConfirmDown("c"));
-    configure("");
-
-    assertRunsOn();
-    assertEquals(Set.of(), reportedHolders());
-  }
-
-  @Test
-  void targetOfResourceWhoseDeletionWasForcedCanBeReleased() {
-    start(migratableOn("a") + NO_PROBES);
-    cluster.virtual.actualState().arm(new AgentFault("db", "a", "migrate_to", 1, true, "", 1));
-    configure(migratableOn("c") + NO_PROBES);
-    assertInstanceOf(
-        Reply.Done.class, cluster.machine("b").answer(changeTo("").withOverrides(true, 0)));
-    cluster.machine("a").powerOff();
-    cluster.run(60_000);
-    assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
-
-    ask(new Command.ReleaseResource("db", "c"));
-
-    assertEquals(Set.of(), reportedHolders());
   }
 }

@@ -91,7 +91,6 @@ class InvariantTest {
                 version,
                 0,
                 List.of(),
-                List.of(),
                 ScriptedCluster.LEASE_MS,
                 /* watchdogsReleased= */ false,
                 Map.of())));

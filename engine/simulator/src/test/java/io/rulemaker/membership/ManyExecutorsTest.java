@@ -50,7 +50,7 @@ class ManyExecutorsTest {
     cluster.machine("late").powerOff();
     cluster.run(10_000);
     assertFalse(isProbed("late"));
-    assertFalse(cluster.machine("a").disk().cib().get("nodes-up").contains("late"));
+    assertFalse(cluster.machine("a").nodesUp().contains("late"));
     assertEquals(List.of(), cluster.fenced);
   }
 

@@ -88,7 +88,6 @@ class MissedMessagesTest {
         version,
         0,
         List.of(),
-        List.of(),
         1_000,
         /* watchdogsReleased= */ false,
         Map.of());
@@ -133,8 +132,7 @@ class MissedMessagesTest {
             "a",
             new MemberMessage.Dispatch(
                 new PerformOperation(earlier.key(), term, "c", earlier.request()),
-                cluster.virtual.machine("c").service().instance(),
-                Long.MAX_VALUE)));
+                cluster.virtual.machine("c").service().instance())));
 
     assertEquals(List.of(), cluster.performed);
   }
@@ -212,9 +210,8 @@ class MissedMessagesTest {
     String instance = cluster.virtual.machine("c").service().instance();
     ScriptedCluster.Machine other = cluster.machine("c");
     cluster.performed.clear();
-    other.step(new MessageReceived("a", new MemberMessage.Dispatch(action, null, Long.MIN_VALUE)));
-    other.step(
-        new MessageReceived("a", new MemberMessage.Dispatch(action, instance, Long.MAX_VALUE)));
+    other.step(new MessageReceived("a", new MemberMessage.Dispatch(action, null)));
+    other.step(new MessageReceived("a", new MemberMessage.Dispatch(action, instance)));
     assertEquals(List.of(), cluster.performed);
   }
 

@@ -30,7 +30,7 @@ class NodeRegistryTest {
   }
 
   private static Set<String> registeredNodes(ScriptedCluster cluster, String on) {
-    return Set.of(cluster.machine(on).disk().cib().get("nodes-up", "").split(" "));
+    return Set.of(cluster.machine(on).nodesUp().split(" "));
   }
 
   /**

@@ -160,6 +160,15 @@ final class ScriptedCluster implements Watcher {
       simulated.disk().replace(document);
     }
 
+    NodeRecords records() {
+      return NodeRecords.of(disk().cib());
+    }
+
+    /** Returns the nodes that may run resources according to this disk, separated by spaces. */
+    String nodesUp() {
+      return String.join(" ", records().names(NodeRecord.State.MAY_RUN));
+    }
+
     void diskWorks(boolean works) {
       simulated.disk().setFailing(!works);
     }

@@ -1,7 +1,6 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -15,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how long a heartbeat lets a follower feed its watchdog. */
 class StandingTest {
@@ -34,11 +35,13 @@ class StandingTest {
     assertEquals(Standing.ALONE, follower(Map.of("b-0", 100L), 100).selfFencing(100).standing());
   }
 
-  @Test
-  void heartbeatsThatOvertakeStartDoNotKeepItValid() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void acceptsDelayedStartOnlyWithStanding(boolean standing) {
     ScriptedCluster cluster = WatchdogClusters.three("c");
     cluster.startAll();
     cluster.settle();
+    cluster.setProperty("loss-detection", "7s");
     ScriptedCluster.Machine leader = cluster.machine("a");
     leader.ask(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", "on")));
     cluster.settle();
@@ -51,10 +54,13 @@ class StandingTest {
         (Effect.PerformOperation)
             cluster.virtual.network().delivery().lastOperation().orElseThrow();
     assertEquals("db_start_0", delayed.request().key());
-    cluster.settle();
+    if (!standing) {
+      cluster.cut("c", "a"); // Heartbeats still arrive, but echo no new response.
+    }
+    cluster.run(60_000);
 
-    assertFalse(cluster.performed.contains(delayed));
-    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertEquals(standing, cluster.performed.contains(delayed));
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   /** Returns a member that has received its first heartbeat at the given time. */
@@ -76,7 +82,6 @@ class StandingTest {
             /* allMembersSeen= */ true,
             VERSION,
             0,
-            List.of(),
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,

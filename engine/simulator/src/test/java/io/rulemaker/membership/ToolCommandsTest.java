@@ -29,17 +29,14 @@ class ToolCommandsTest {
   }
 
   @Test
-  void clearsFencingHistoryOnlyAfterFencedNodeHasRejoined() {
+  void clearsFencingHistoryOfNodeThatIsStillDown() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine follower = cluster.machine("b");
     follower.answer(new Command.FenceNow("c", "off", "drbd"));
     cluster.settle();
 
-    assertInstanceOf(Reply.Refused.class, follower.answer(new Command.ClearFencingHistory(null)));
     assertEquals("client 'drbd'", follower.state().fencings().get(0).origin());
 
-    cluster.machine("c").start();
-    cluster.settle();
     assertInstanceOf(Reply.Done.class, follower.answer(new Command.ClearFencingHistory("c")));
     cluster.settle();
     assertEquals(List.of(), follower.state().fencings());

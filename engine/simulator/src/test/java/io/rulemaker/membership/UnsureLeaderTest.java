@@ -80,7 +80,7 @@ class UnsureLeaderTest {
                 0,
                 null,
                 /* recovering= */ false,
-                /* migrationTarget= */ false,
+                /* received= */ 0,
                 0)));
     leader.step(
         new MemberInput.LocalEvent(

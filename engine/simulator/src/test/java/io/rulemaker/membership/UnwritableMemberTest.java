@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.config.DiskHealth;
@@ -18,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the detection of members that cannot store a vote, and who may leave beside them. The first
@@ -101,6 +103,37 @@ class UnwritableMemberTest {
     create(members, properties);
     setFailing(failing, true);
     assertLeaves(leaver, host);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stonith-enabled=true", "stonith-enabled=false", WATCHDOGS})
+  void followsNextLeaderWithoutVoteAndCanBeEvacuated(String properties) {
+    create("a b c d e", properties);
+    setFailing("e", true);
+    assertLeaves("a", "e");
+
+    cluster
+        .machine("b")
+        .answer(new Command.SubmitEvent(new Event.AttributeChanged("e", "standby", "on")));
+    cluster.run(10_000);
+
+    assertFalse(cluster.machine("e").running().contains("db"));
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(List.of(), cluster.fenced);
+  }
+
+  @Test
+  void unstoredVoteCountsOnlyAfterTheRepair() {
+    create("a b c d e", "");
+    setFailing("e", true);
+    assertLeaves("a", "e");
+
+    cluster.machine("d").powerOff();
+    cluster.run(30_000);
+    assertFalse(cluster.machine("b").state().quorate());
+
+    setFailing("e", false);
+    assertTrue(cluster.machine("b").state().quorate());
   }
 
   @Test

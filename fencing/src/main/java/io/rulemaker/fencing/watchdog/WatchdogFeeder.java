@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  *       exits with no resources running. A failed or slow startup therefore cannot cause a reboot
  *       loop.
  *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline is
- *       extended while the node is in contact with a quorate leader or runs no resources. The
- *       target of a live migration counts as running one.
+ *       extended while the node is in contact with a quorate leader or runs no resources. An
+ *       accepted activation counts as running one, and a node without such contact accepts none.
  *   <li>Closing the device feeds it once more. The other members must allow for that in any case,
  *       because a killed process closes it too. It is therefore closed just before it expires,
  *       which gives an election more time without delaying a failover.
@@ -56,22 +56,14 @@ public final class WatchdogFeeder {
   /** The request that was last applied to the armed device. */
   private long appliedMs;
 
-  private long lastTickMs;
   private long lastFeedMs;
 
-  /** Whether the deadline results from the node's standing, which no stall can prolong. */
-  private boolean deadlineFromStanding;
-
-  /** The longest stall of this service that may have postponed the deadline, in ms. */
-  private long stallMs;
-
-  private long lastStallEndMs;
   private boolean joined;
   private boolean open;
   private boolean stopped;
   private boolean required;
   private boolean fenced;
-  private boolean migrationTarget;
+  private boolean activating;
   private String lastWarning;
 
   /**
@@ -97,11 +89,7 @@ public final class WatchdogFeeder {
     this.warnings = warnings;
     this.state = store.load().orElse(null);
     this.appliedMs = state == null ? DISABLED : state.timeoutMs();
-    this.migrationTarget = state != null && state.migrationTarget();
-    this.lastTickMs = clock.getAsLong();
-    this.lastFeedMs = lastTickMs;
-    this.lastStallEndMs = lastTickMs;
-    this.stallMs = state == null ? 0 : state.timeoutMs(); // The previous process may have stalled.
+    this.lastFeedMs = clock.getAsLong();
   }
 
   /**
@@ -142,6 +130,14 @@ public final class WatchdogFeeder {
   }
 
   /**
+   * Returns the timeout that this node may promise, in ms. It is 0 until there is a feeding
+   * deadline, so no stall can postpone a deadline on which another node relies.
+   */
+  public synchronized long promisedTimeoutMs() {
+    return state == null || state.feedUntilMs() == NO_DEADLINE ? 0 : state.timeoutMs();
+  }
+
+  /**
    * Arms, feeds or disarms the device as the self-fencing state requires. Call this every {@link
    * LossDetection#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes a
    * reset.
@@ -158,14 +154,11 @@ public final class WatchdogFeeder {
     long nowMs = clock.getAsLong();
     SelfFencing selfFencing = current.get();
     required = selfFencing.mode() == Mode.REQUIRED;
-    // A restarted service knows of no migration until it has rejoined.
-    migrationTarget =
-        selfFencing.migrationTarget()
-            || (migrationTarget && selfFencing.standing() != Standing.COUNTED_ON);
+    activating = selfFencing.activating();
     boolean safe =
         selfFencing.standing() == Standing.COUNTED_ON
             || (selfFencing.standing() == Standing.ALONE && isIdle());
-    trackStalls(selfFencing.timeout(), safe, nowMs);
+
     try {
       if (!joined && isIdle()) {
         disarm();
@@ -183,23 +176,7 @@ public final class WatchdogFeeder {
   }
 
   private boolean isIdle() {
-    return !migrationTarget && idle.getAsBoolean();
-  }
-
-  /**
-   * Remembers a stall, because it can delay the action that ends an idle period, or the first
-   * deadline. The deadline is then later than the other members assume. The stall is forgotten once
-   * the deadline is extended by newer input.
-   */
-  private void trackStalls(LossDetection timeout, boolean safe, long nowMs) {
-    long lateMs = nowMs - lastTickMs - WATCHDOG_FEED_INTERVAL_MS;
-    lastTickMs = nowMs;
-    if (lateMs > WATCHDOG_FEED_INTERVAL_MS) {
-      stallMs = Math.max(stallMs, lateMs);
-      lastStallEndMs = nowMs;
-    } else if (safe && nowMs - lastStallEndMs > 2 * timeout.ms()) {
-      stallMs = 0;
-    }
+    return !activating && idle.getAsBoolean();
   }
 
   private void applyRequest() throws IOException {
@@ -217,7 +194,7 @@ public final class WatchdogFeeder {
 
   private void arm() throws IOException {
     // Persist the state before arming, so that a restarted process cannot miss an armed device.
-    store.save(new WatchdogState(0, NO_DEADLINE, migrationTarget));
+    store.save(new WatchdogState(0, NO_DEADLINE));
     long confirmedTimeoutMs;
     try {
       confirmedTimeoutMs = device.open(requestedMs);
@@ -229,7 +206,7 @@ public final class WatchdogFeeder {
     }
     open = true;
     appliedMs = requestedMs;
-    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE, migrationTarget);
+    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
     if (confirmedTimeoutMs == 0) {
       warn(unreliable());
     } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
@@ -248,14 +225,8 @@ public final class WatchdogFeeder {
 
   private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs, long queuedMs)
       throws IOException {
-    state =
-        new WatchdogState(
-            state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs), migrationTarget);
-    if (state.feedUntilMs() == NO_DEADLINE) {
-      deadlineFromStanding = false;
-    } else if (safe) {
-      deadlineFromStanding = selfFencing.standing() == Standing.COUNTED_ON;
-    }
+    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs));
+
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
@@ -277,8 +248,7 @@ public final class WatchdogFeeder {
 
   /** A stall that spans the deadline suppresses the last feeds, so the countdown ends earlier. */
   private long closeAtMs() {
-    long deadlineMs = state.feedUntilMs() - (deadlineFromStanding ? 0 : stallMs);
-    long countdownStartMs = Math.min(deadlineMs, lastFeedMs + WATCHDOG_FEED_INTERVAL_MS);
+    long countdownStartMs = Math.min(state.feedUntilMs(), lastFeedMs + WATCHDOG_FEED_INTERVAL_MS);
     return countdownStartMs + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS;
   }
 
@@ -347,8 +317,7 @@ public final class WatchdogFeeder {
    */
   private void openIfClosed() throws IOException {
     if (!open) {
-      state =
-          new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs(), migrationTarget);
+      state = new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs());
       open = true;
     }
   }

@@ -10,9 +10,8 @@ import java.util.Optional;
  * @param timeoutMs the timeout that the device confirmed; 0 if the timeout is unknown
  * @param feedUntilMs the time at which feeding must stop, on a monotonic clock shared by all
  *     processes on the machine; {@link #NO_DEADLINE} while no other node relies on a reset
- * @param migrationTarget whether a live migration may have activated a resource on this node
  */
-public record WatchdogState(long timeoutMs, long feedUntilMs, boolean migrationTarget) {
+public record WatchdogState(long timeoutMs, long feedUntilMs) {
   /** No feeding deadline: the watchdog only guards against a hung service. */
   public static final long NO_DEADLINE = Long.MAX_VALUE;
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Stores the {@link WatchdogState} in the runtime directory, as one line: boot ID, format version,
- * timeout, deadline, and 1 for a migration target or else 0. The line has a fixed length and is
- * overwritten in place, which also works on a full file system.
+ * timeout and deadline. The line has a fixed length and is overwritten in place, which also works
+ * on a full file system.
  */
 public final class WatchdogStateFile implements WatchdogState.Store {
   private static final FormatVersion FORMAT = new FormatVersion("watchdog state", 1);
@@ -38,17 +38,13 @@ public final class WatchdogStateFile implements WatchdogState.Store {
   }
 
   private Optional<WatchdogState> parse(String line) throws IOException {
-    String[] fields = line.strip().split(" +");
+    String[] fields = line.strip().split("\\s+");
     if (!fields[0].equals(bootId)) {
       return Optional.empty();
     }
     try {
       FORMAT.check(fields[1]);
-      return Optional.of(
-          new WatchdogState(
-              Long.parseLong(fields[2]),
-              Long.parseLong(fields[3]),
-              fields.length > 4 && fields[4].equals("1")));
+      return Optional.of(new WatchdogState(Long.parseLong(fields[2]), Long.parseLong(fields[3])));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       throw new IOException("watchdog state '" + file + "' is corrupt; reboot this machine", e);
     }
@@ -64,12 +60,11 @@ public final class WatchdogStateFile implements WatchdogState.Store {
     String line =
         String.format(
             Locale.ROOT,
-            "%s %d %20d %20d %d\n",
+            "%s %d %20d %20d\n",
             bootId,
             FORMAT.number(),
             state.timeoutMs(),
-            state.feedUntilMs(),
-            state.migrationTarget() ? 1 : 0);
+            state.feedUntilMs());
     Files.write(
         file,
         line.getBytes(StandardCharsets.US_ASCII),

@@ -33,6 +33,7 @@ class WatchdogFeederTest {
   private long nowMs;
   private long stallAfterClockReadMs;
   private long queuedMs;
+  private boolean activating;
   private boolean idle;
 
   @BeforeEach
@@ -104,23 +105,22 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void closesDeviceEarlierIfStallMayHaveDelayedFirstAction() throws IOException {
+  void acceptedActivationEndsTheIdlePeriod() throws IOException {
     WatchdogFeeder feeder = joined();
-    nowMs = 30_100;
     idle = true;
-    tick(feeder, Standing.ALONE);
-    idle = false;
+    activating = true;
 
-    assertEquals(100 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
+    assertEquals(3_000 + 60_000 - 400, lastFeedMs(feeder));
   }
 
   @Test
-  void closesDeviceEarlierIfStallHasDelayedFirstDeadline() throws IOException {
+  void promisesResetOnlyWhileItHasADeadline() throws IOException {
     WatchdogFeeder feeder = joined();
     tick(feeder, Mode.OFF);
-    nowMs = 30_100;
+    assertEquals(0, feeder.promisedTimeoutMs());
 
-    assertEquals(100 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
+    tick(feeder, Mode.REQUIRED);
+    assertEquals(60_000, newProcess().promisedTimeoutMs());
   }
 
   @Test
@@ -295,7 +295,7 @@ class WatchdogFeederTest {
     feeder.tick(
         () ->
             new SelfFencing(
-                Mode.REQUIRED, standing, Long.MAX_VALUE, false, new LossDetection(1_000)),
+                Mode.REQUIRED, standing, Long.MAX_VALUE, activating, new LossDetection(1_000)),
         queuedMs);
     return written();
   }

@@ -19,7 +19,7 @@ class WatchdogStateFileTest {
   @Test
   void readsAndWritesGoldenFile() throws IOException {
     Path file = directory.resolve("state");
-    WatchdogState state = new WatchdogState(5_000, 123_456, true);
+    WatchdogState state = new WatchdogState(5_000, 123_456);
     new WatchdogStateFile(file, "boot").save(state);
     new GoldenFile("watchdog-state").assertMatches(Files.readAllBytes(file));
     assertEquals(Optional.of(state), new WatchdogStateFile(file, "boot").load());

@@ -3,18 +3,16 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.scheduler.config.IgnoredQuorum;
-import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedService;
@@ -30,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Determines from the disks which configurations are committed, and checks that a leader relies on
@@ -54,20 +53,19 @@ final class CommitChecker implements Watcher {
    */
   private final Set<SimulatedService> active = new HashSet<>();
 
-  /** The instances that have caused an entry in {@link #stoppedIn}. They may repeat the message. */
-  private final Set<String> recorded = new HashSet<>();
-
-  /** For each member, the version in which a leader may have recorded it as stopped. */
-  private final Map<String, ConfigurationVersion> stoppedIn = new HashMap<>();
+  /** The instance that the committed record named when each activation was dispatched. */
+  private final Map<Effect.PerformOperation, String> recordedInstances = new HashMap<>();
 
   /**
    * The copies of one configuration.
    *
    * @param storedBy the voters that have stored it
+   * @param receivedBy the members that have had it in memory
    * @param rivals with {@code two_node} and fencing, the members that could continue alone without
    *     it
    */
-  private record Copies(Element cib, Set<String> storedBy, List<SimulatedService> rivals) {}
+  private record Copies(
+      Element cib, Set<String> storedBy, Set<String> receivedBy, List<SimulatedService> rivals) {}
 
   CommitChecker(VirtualCluster cluster) {
     this.cluster = cluster;
@@ -106,28 +104,12 @@ final class CommitChecker implements Watcher {
           .filter(document -> !document.recovering() || voters.isTwoNode(document.cib()))
           .ifPresent(
               document -> versions.get(ConfigurationVersion.of(document)).storedBy().add(node));
-    } else if (input instanceof MemberInput.MessageReceived received) {
-      SimulatedService service = cluster.machine(node).service();
-      if (received.message() instanceof MemberMessage.FetchResponse state
-          && state.vote().recovering()
-          && service.leads()) {
-        // It may have stopped in a term that it has forgotten.
-        recordStop(service, received.sender(), state.vote().term(), state.vote().instance());
-      } else if (received.message() instanceof MemberMessage.LeaveRequest leave
-          && service.leads()
-          && leave.holds().isEmpty()
-          && cluster.machine(received.sender()).votes()) {
-        recordStop(service, received.sender(), leave.term(), leave.instance());
-      }
-    }
-  }
-
-  private void recordStop(SimulatedService leader, String node, long term, String instance) {
-    MemberDocument stored = latest.get(leader.node());
-    if (term == stored.promised()
-        && instance.equals(cluster.machine(node).service().instance())
-        && recorded.add(instance)) {
-      stoppedIn.put(node, ConfigurationVersion.of(stored));
+    } else if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.Replicate copy) {
+      versions
+          .get(ConfigurationVersion.of(new MemberDocument(0, copy.cibTerm(), copy.cib())))
+          .receivedBy()
+          .add(node);
     }
   }
 
@@ -147,7 +129,9 @@ final class CommitChecker implements Watcher {
                 .filter(each -> sets.stream().allMatch(set -> set.contains(each.node())))
                 .toList()
             : List.of();
-    versions.put(ConfigurationVersion.of(document), new Copies(cib, new TreeSet<>(), rivals));
+    versions.put(
+        ConfigurationVersion.of(document),
+        new Copies(cib, new TreeSet<>(), new TreeSet<>(Set.of(writer.node())), rivals));
   }
 
   /** Checks that the old voters are dropped only after a quorum of them has stored the new ones. */
@@ -186,9 +170,11 @@ final class CommitChecker implements Watcher {
   }
 
   private boolean isCommitted(Copies copies) {
-    return new QuorumOracle(cluster, copies.storedBy()::contains).hasJointQuorum(copies.cib())
+    Predicate<String> hasStored = copies.storedBy()::contains;
+    return (new QuorumOracle(cluster, hasStored).hasJointQuorum(copies.cib())
+            || !new QuorumOracle(cluster, hasStored.negate()).hasJointQuorum(copies.cib()))
         && copies.rivals().stream()
-            .allMatch(each -> copies.storedBy().contains(each.node()) || !active.contains(each));
+            .allMatch(each -> copies.receivedBy().contains(each.node()) || !active.contains(each));
   }
 
   /** Checks that the change with the given marker is committed. */
@@ -228,45 +214,91 @@ final class CommitChecker implements Watcher {
     }
   }
 
-  /** Checks that every later leader will know where an action can activate a resource. */
-  private void checkRegistered(SimulatedService leader, Effect.PerformOperation action) {
-    MemberDocument own = latest.get(leader.node());
-    boolean twoNode =
-        voters.isTwoNode(own.cib()) || voters.isTwoNode(leader.machine().disk().durable().cib());
-    // As in Raft, another leader can still replace what a quorum has stored for an earlier term.
-    Map.Entry<ConfigurationVersion, Copies> committed =
-        versions.headMap(ConfigurationVersion.of(own), true).descendingMap().entrySet().stream()
-            .filter(
-                entry ->
-                    twoNode
-                        || (entry.getKey().writtenIn() == action.term()
-                            && isCommitted(entry.getValue())))
-            .findFirst()
-            .orElse(null);
-    OperationRequest request = action.request();
-    String missing = null;
-    if (committed == null
-        || !PossiblyActiveNodes.of(committed.getValue().cib()).contains(action.node())) {
-      missing = "that node as up";
-    } else if (!twoNode
-        && committed.getKey().equals(stoppedIn.get(action.node()))
-        && !IgnoredQuorum.isCombinedWithFencing(own.cib())) {
-      missing = "the return of that node";
-    } else if (request.is(Task.MIGRATE_TO) && !listsTarget(committed.getValue().cib(), request)) {
-      missing = "the target of the migration";
-    }
-    if (missing != null) {
+  /** The fencer of a leader is the first to try an unfencing. */
+  @Override
+  public void fencing(SimulatedService fencer, Effect.FenceNode action) {
+    String target = action.request().target();
+    if (action.request().unfences()
+        && action.key().transition() > 0
+        && fencer.leads()
+        && RunQueries.claimsQuorum(fencer)
+        && !committedRecord(fencer, action.term(), target).mayRun()) {
       throw new InvariantViolation(
-          "%s dispatched %s to %s before a quorum had recorded %s"
-              .formatted(leader.instance(), request.key(), action.node(), missing));
+          "%s unfenced %s before a quorum had recorded that node as up"
+              .formatted(fencer.instance(), target));
     }
   }
 
-  private static boolean listsTarget(Element cib, OperationRequest migration) {
-    return Holder.read(cib, Holder.COMMITTED).stream()
-        .anyMatch(
-            holder ->
-                holder.node().equals(migration.meta().get("migrate_target"))
-                    && holder.resource().equals(migration.resource()));
+  /** Checks that every later leader will know where an action can activate a resource. */
+  private void checkRegistered(SimulatedService leader, Effect.PerformOperation action) {
+    NodeRecord stored = committedRecord(leader, action.term(), action.node());
+    if (!stored.mayRun()) {
+      throw unrecorded(leader.instance(), action, "that node as up");
+    }
+    if (isTwoNode(leader)) {
+      return;
+    }
+    recordedInstances.put(action, String.valueOf(stored.instance()));
+    if (action.request().is(Task.START)
+        && action.request().activates()
+        && !action.request().meta().containsKey("clone_max")) {
+      checkFencingsRecorded(leader, action);
+    }
+  }
+
+  /** Checks that no later leader can unfence a node that still runs a recovered singleton. */
+  private void checkFencingsRecorded(SimulatedService leader, Effect.PerformOperation start) {
+    Element cib = latest.get(leader.node()).cib();
+    for (String other : cluster.actualState().nodesOf(start.request().resource())) {
+      if (!other.equals(start.node())
+          && !cluster.actualState().canWrite(other)
+          && hasValue(cib, "provides", "unfencing")
+          && !hasValue(cib, "requires", "quorum|nothing")
+          && committedRecord(leader, start.term(), other).mayRun()) {
+        throw unrecorded(leader.instance(), start, "the fencing of " + other);
+      }
+    }
+  }
+
+  private static boolean hasValue(Element cib, String name, String pattern) {
+    return cib.descendants("nvpair").stream()
+        .anyMatch(pair -> name.equals(pair.get("name")) && pair.get("value", "").matches(pattern));
+  }
+
+  private boolean isTwoNode(SimulatedService leader) {
+    return voters.isTwoNode(latest.get(leader.node()).cib())
+        || voters.isTwoNode(leader.machine().disk().durable().cib());
+  }
+
+  /** As in Raft, another leader can still replace what a quorum has stored for an earlier term. */
+  private NodeRecord committedRecord(SimulatedService leader, long term, String node) {
+    boolean twoNode = isTwoNode(leader);
+    return versions
+        .headMap(ConfigurationVersion.of(latest.get(leader.node())), true)
+        .descendingMap()
+        .entrySet()
+        .stream()
+        .filter(
+            entry ->
+                twoNode || (entry.getKey().writtenIn() == term && isCommitted(entry.getValue())))
+        .findFirst()
+        .map(entry -> NodeRecords.of(entry.getValue().cib()).get(node))
+        .orElse(NodeRecord.NONE);
+  }
+
+  @Override
+  public void ordered(String instance, Effect.PerformOperation action) {
+    String recorded = recordedInstances.remove(action);
+    String receiver = cluster.machine(action.node()).service().instance();
+    if (recorded != null && instance == null && !recorded.equals(receiver)) {
+      throw unrecorded("the leader", action, "the instance " + receiver);
+    }
+  }
+
+  private static InvariantViolation unrecorded(
+      String leader, Effect.PerformOperation action, String missing) {
+    return new InvariantViolation(
+        "%s dispatched %s to %s before a quorum had recorded %s"
+            .formatted(leader, action.request().key(), action.node(), missing));
   }
 }

@@ -281,6 +281,7 @@ final class ConvergenceChecker {
     return cib.descendants("lrm_rsc_op").stream()
         .filter(entry -> entry.id().equals(resourceOf(op) + "_last_failure_0"))
         .filter(entry -> op.get("name").equals(entry.get("operation")))
+        .filter(entry -> !entry.get("rc-code", "").matches("19[01]")) // Degraded is no failure.
         .anyMatch(entry -> intervalMs.equals(entry.get("interval")));
   }
 

@@ -1,9 +1,12 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.fencing.watchdog.WatchdogState;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedService;
@@ -23,9 +26,11 @@ import java.util.Set;
 final class DeliveryChecker implements Watcher {
   private final VirtualCluster cluster;
 
-  /** Until when each dispatched action may end the idle time of a member with a watchdog, in ms. */
-  private final IdentityHashMap<Effect.PerformOperation, Long> deadlinesMs =
-      new IdentityHashMap<>();
+  /** The latest time until which a leader can have given each member standing, in ms. */
+  private final Map<String, Long> standingUntilMs = new HashMap<>();
+
+  /** The targets of live migrations that have stored a reservation, each with its resource. */
+  private final Set<List<String>> reservations = new HashSet<>();
 
   private final IdentityHashMap<Effect.PerformOperation, SimulatedService> receivers =
       new IdentityHashMap<>();
@@ -43,15 +48,39 @@ final class DeliveryChecker implements Watcher {
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof Effect.PerformOperation action) {
+      checkReserved(service, action.request());
+    } else if (message instanceof MemberMessage.Heartbeat heartbeat && heartbeat.quorate()) {
       // Two leases, plus 1% for the drift of the receiver's clock.
-      deadlinesMs.put(
-          action, cluster.time().nowMs() + service.lossDetection().leaseMs() * 202 / 100);
+      long untilMs = cluster.time().nowMs() + heartbeat.lossDetection().leaseMs() * 202 / 100;
+      heartbeat.followers().forEach(node -> standingUntilMs.merge(node, untilMs, Math::max));
     } else if (message instanceof MemberMessage.HeartbeatResponse response) {
-      if (response.watchdogMs() > 0 && !response.migrationTarget()) {
+      if (response.watchdogMs() > 0) {
         promised.add(service);
       } else {
         promised.remove(service);
       }
+    }
+  }
+
+  @Override
+  public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.LocalEvent local
+        && local.event() instanceof Event.OperationFinished end
+        && end.request().reserves()) {
+      cluster
+          .machine(node)
+          .started()
+          .load()
+          .forEach(held -> reservations.add(List.of(node, held.hold().resource())));
+    }
+  }
+
+  private void checkReserved(SimulatedService leader, OperationRequest request) {
+    String target = request.migrationTarget();
+    if (target != null && !reservations.remove(List.of(target, request.resource()))) {
+      throw new InvariantViolation(
+          "%s dispatched %s before %s had reserved the resource"
+              .formatted(leader.instance(), request.key(), target));
     }
   }
 
@@ -61,9 +90,16 @@ final class DeliveryChecker implements Watcher {
     if (receivers.put(action, service) == service) {
       throw violation(service, action.request(), "twice");
     }
-    if (action.request().type().isActivating()
+    if (action.request().activates()
         && promised.contains(service)
-        && cluster.time().nowMs() > deadlinesMs.getOrDefault(action, Long.MAX_VALUE)) {
+        && !(service.leads() && RunQueries.claimsQuorum(service))
+        && service
+            .machine()
+            .watchdog()
+            .load()
+            .filter(state -> state.feedUntilMs() != WatchdogState.NO_DEADLINE)
+            .isPresent()
+        && cluster.time().nowMs() > standingUntilMs.getOrDefault(service.node(), 0L)) {
       throw violation(service, action.request(), "later than the watchdog wait allows for");
     }
   }

@@ -116,7 +116,9 @@ final class ElectionChecker implements Watcher {
         throw new InvariantViolation(service.instance() + " accepted a leader that had no quorum");
       }
     } else if (message instanceof MemberMessage.VoteResponse vote) {
-      checkDurable(service, vote.term());
+      if (!vote.recovering()) {
+        checkDurable(service, vote.term()); // Otherwise the vote does not count.
+      }
       checkTerm(service, vote.term(), "voted");
       votedTerms.put(service, vote.term());
 

@@ -4,6 +4,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Incarnation;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
@@ -14,6 +15,7 @@ import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +47,11 @@ final class FencingChecker implements Watcher {
 
   /** The fencings that a leader with quorum reports as done, although their target still runs. */
   private final List<Fencing> survived = new ArrayList<>();
+
+  /**
+   * The fencings after which their leader has activated a resource, so that they must be committed.
+   */
+  private final Set<Fencing> reliedUpon = new HashSet<>();
 
   /** A fencing. {@code wasAdmitted} is false for an instance that had only just started. */
   private record Fencing(
@@ -127,7 +134,9 @@ final class FencingChecker implements Watcher {
     return state.fencings().stream()
         .filter(each -> each.target().equals(node))
         .reduce((earlier, later) -> later)
-        .filter(last -> last.outcome().equals("done"))
+        .filter(
+            last ->
+                last.outcome().equals("done") && !last.detail().contains("repeats it if necessary"))
         .isPresent();
   }
 
@@ -138,18 +147,28 @@ final class FencingChecker implements Watcher {
       checkAdmitted(service, heartbeat.term(), heartbeat.respondedMs().keySet());
     } else if (message instanceof MemberMessage.Heartbeat && !RunQueries.claimsQuorum(service)) {
       inquorateMs.put(service, cluster.time().nowMs());
+    } else if (message instanceof Effect.PerformOperation action && action.request().activates()) {
+      survived.stream()
+          .filter(each -> each.action().term() == action.term())
+          .forEach(reliedUpon::add);
     } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
       checkAdmitted(service, response.term(), Set.of(response.instance()));
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       SimulatedService current = cluster.machine(fenced.node()).service();
       if (current != null
           && current.instance().equals(fenced.instance())
-          && current != lastFenced.get(fenced.node())) {
+          && !continuesFencedIncarnation(current)) {
         throw new InvariantViolation(
             "%s declared %s fenced, which started after the fencing"
                 .formatted(service.instance(), fenced.instance()));
       }
     }
+  }
+
+  private boolean continuesFencedIncarnation(SimulatedService service) {
+    SimulatedService fenced = lastFenced.get(service.node());
+    return fenced != null
+        && Incarnation.of(fenced.instance()).equals(Incarnation.of(service.instance()));
   }
 
   private void checkAdmitted(SimulatedService leader, long term, Set<String> instances) {
@@ -159,6 +178,7 @@ final class FencingChecker implements Watcher {
       if (instances.contains(target.instance())
           && target != leader
           && target.alive()
+          && (fencing.leader() == leader || reliedUpon.contains(fencing))
           && term >= fencing.action().term()) {
         boolean own =
             admitted.get(target.instance()) == leader

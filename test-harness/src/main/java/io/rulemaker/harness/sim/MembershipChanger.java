@@ -2,11 +2,12 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
@@ -125,7 +126,7 @@ final class MembershipChanger {
         .formatted(
             members.map(Members::text).orElse("no members"),
             Voters.of(cib, members.map(Members::names).orElse(Set.of())),
-            PossiblyActiveNodes.of(cib));
+            NodeRecords.of(cib).names(NodeRecord.State.MAY_RUN));
   }
 
   private void changeAny() {

@@ -3,9 +3,10 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Members.State;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
@@ -57,8 +58,8 @@ final class MembershipChecker {
   }
 
   void checkChange(SimulatedService leader, Element before, Element after) {
-    Set<String> stopped = new TreeSet<>(PossiblyActiveNodes.stopped(after));
-    stopped.removeAll(PossiblyActiveNodes.stopped(before));
+    Set<String> stopped = new TreeSet<>(NodeRecords.of(after).names(NodeRecord.State.DOWN));
+    stopped.removeAll(NodeRecords.of(before).names(NodeRecord.State.DOWN));
     if (!stopped.isEmpty() && voters.isTwoNode(before) && voters.voterSets(before).size() == 1) {
       throw violation(
           leader, "recorded %s as stopped, although it can return without a commit", stopped);
@@ -71,7 +72,7 @@ final class MembershipChecker {
           .forEach(dispensable::add);
       checkEntries(leader, previous, next);
       for (String name : next.names(State.REMOVED)) {
-        if (!PossiblyActiveNodes.of(before).contains(name) || leader.sees(name)) {
+        if (!NodeRecords.of(before).get(name).mayRun() || leader.sees(name)) {
           accountedFor.add(name);
         } else if (!accountedFor.contains(name)) {
           throw violation(leader, "began to remove %s, which is lost and not fenced", name);

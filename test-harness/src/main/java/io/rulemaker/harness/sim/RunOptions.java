@@ -90,7 +90,9 @@ final class RunOptions {
       values.replace(RunOption.FENCE_DEVICE, "power");
     }
     // A leader may reject a configuration that ignores quorum, so that must exist from the start.
-    keepIf(!(fences() && ignoresQuorum()), RunOption.EMPTY_DISKS);
+    keepIf(
+        !ignoresQuorum() || !(fences() || has(RunOption.STONITH_WATCHDOG_TIMEOUT)),
+        RunOption.EMPTY_DISKS);
   }
 
   private void keepIf(boolean applicable, RunOption... options) {

@@ -67,6 +67,7 @@ class SafetyChecker implements Watcher {
   private final Map<String, String> migrationTargets = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();
+  private final Set<String> servedSinceBoot = new TreeSet<>();
   private final Counts counts = new Counts();
   private boolean leadersOnly;
 
@@ -141,6 +142,7 @@ class SafetyChecker implements Watcher {
   @Override
   public void stepped(String node, MemberInput input) {
     counts.steps++;
+    servedSinceBoot.add(node);
   }
 
   @Override
@@ -217,14 +219,14 @@ class SafetyChecker implements Watcher {
    * They need no fencing, and with probes disabled, no agent call shows that they are empty.
    */
   private void forgetRebootedNodes(SimulatedService leader, String resource) {
-    VirtualCluster cluster = leader.machine().cluster();
+
     mayRun
         .get(resource)
         .removeIf(
             node ->
                 unconfirmed.contains(node)
                     && leader.sees(node)
-                    && cluster.machine(node).serves()
+                    && servedSinceBoot.contains(node)
                     && actualState.service(node, resource) == null);
   }
 
@@ -253,7 +255,7 @@ class SafetyChecker implements Watcher {
         && leader.lastInput().cib().child("configuration").descendants("primitive").stream()
             .anyMatch(
                 each ->
-                    each.id().equals(primitive(request))
+                    primitive(request).equals(each.id())
                         && "nothing"
                             .equals(NameValueBlocks.get(each, "meta_attributes", "requires")));
   }
@@ -356,9 +358,14 @@ class SafetyChecker implements Watcher {
   private void checkInstanceCount(String node, OperationRequest request) {
     Set<String> others = actualState.nodesOf(primitive(request));
     others.removeIf(other -> !actualState.conflicts(node, other));
-    if (others.size() < Integers.parse(request.meta().get("clone_max"), Integer.MAX_VALUE)) {
-      boolean unique = !request.resource().equals(primitive(request));
-      others.removeIf(other -> !unique || actualState.service(other, request.resource()) == null);
+    if (!request.resource().equals(primitive(request))) {
+      // Unique instances with different numbers are different services.
+      others.removeIf(
+          other ->
+              actualState.service(other, request.resource()) == null
+                  && actualState.service(other, primitive(request)) == null);
+    } else if (others.size() < Integers.parse(request.meta().get("clone_max"), Integer.MAX_VALUE)) {
+      others.clear();
     }
     if (!others.isEmpty()) {
       actualState.violated(
@@ -402,6 +409,7 @@ class SafetyChecker implements Watcher {
   @Override
   public void poweredOff(String node) {
     unconfirmed.add(node);
+    servedSinceBoot.remove(node);
   }
 
   /** Records that a fence device or an operator confirmed that a machine runs no resources. */

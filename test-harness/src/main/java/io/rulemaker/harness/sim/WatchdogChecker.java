@@ -2,7 +2,6 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.fencing.watchdog.WatchdogState;
@@ -10,6 +9,7 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.simulator.CibQueries;
@@ -143,7 +143,7 @@ final class WatchdogChecker implements Watcher {
   private static boolean isPromisedOn(SimulatedMachine member, String node) {
     MemberDocument stored = member.disk().durable();
     return stored != null
-        && WatchdogPromise.readAll(stored.cib()).containsKey(node)
+        && NodeRecords.of(stored.cib()).get(node).watchdog() != null
         && usesWatchdogs(stored.cib());
   }
 
@@ -195,7 +195,7 @@ final class WatchdogChecker implements Watcher {
         .map(other -> other.disk().durable())
         .filter(Objects::nonNull)
         .max(Comparator.comparing(ConfigurationVersion::of))
-        .filter(newest -> WatchdogPromise.readAll(newest.cib()).containsKey(node))
+        .filter(newest -> NodeRecords.of(newest.cib()).get(node).watchdog() != null)
         .isPresent();
   }
 }

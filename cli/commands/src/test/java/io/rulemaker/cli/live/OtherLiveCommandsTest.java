@@ -381,7 +381,6 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
             assumed,
             0,
             null,
-            null,
             Reply.Fencing.WatchdogWait.ELAPSED,
             false));
     cluster.fencings.add(
@@ -393,7 +392,6 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
             "failed",
             rejoined,
             0,
-            null,
             null,
             Reply.Fencing.WatchdogWait.CANCELED,
             false));

@@ -92,6 +92,14 @@ class RestartGuardTest {
     await(() -> !executor.runs() || read(port).equals("on"));
     assertEquals("off", read(port), "the executor was unfenced");
     assertRefusesToRejoin(executor);
+
+    // As after a graceful shutdown, only the members can know that it was fenced.
+    Path marker = Path.of(executor.socket() + ".running");
+    Files.move(marker, Path.of(marker + ".stopped"));
+    executor.start();
+    await(() -> !executor.runs() || read(port).equals("on"));
+    assertEquals("off", read(port), "the executor was unfenced");
+    assertTrue(executor.logged().contains("this node was fenced"), executor::logged);
   }
 
   private static void assertRefusesToRejoin(TestNode crashed) throws InterruptedException {

@@ -26,7 +26,7 @@ public record VotingText(Reply.State state) {
     List<String> recovering = state.voting().recovering();
     if (!recovering.isEmpty() && !state.quorate()) {
       problems.add(
-          "members with an empty or restored disk cannot vote until they have caught up: "
+          "members with an empty, restored or unwritable disk cannot vote until they have caught up: "
               + String.join(", ", recovering)
               + ". Start the other members; if their data is lost, run 'rulemaker cluster"
               + " recover'");

@@ -34,6 +34,10 @@ public final class Require {
     public InvalidFieldException(String message) {
       super(message);
     }
+
+    public InvalidFieldException(String message, Throwable cause) {
+      super(message, cause);
+    }
   }
 
   private Require() {}

@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.Task;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to execute one agent operation.
@@ -42,6 +43,12 @@ public record OperationRequest(
   /** Marks a probe that only releases an instance, which the cluster no longer controls. */
   public static final String FORGOTTEN = "resource_forgotten";
 
+  /** The task with which the target of a live migration records the instance. It calls no agent. */
+  public static final String RESERVE = "reserve";
+
+  /** Marks an operation that cannot release its instance, because that may yet arrive. */
+  public static final String AWAITS_MIGRATION = "awaits_migration";
+
   private static final String LONGEST_TIMEOUT = "longest_timeout";
 
   private static final String DELETED = "resource_deleted";
@@ -53,7 +60,7 @@ public record OperationRequest(
 
   /** The meta-attributes that apply to one operation only. */
   private static final Set<String> OPERATION_META =
-      Set.of("name", "interval", "timeout", RELEASED, FORGOTTEN);
+      Set.of("name", "interval", "timeout", RELEASED, FORGOTTEN, AWAITS_MIGRATION);
 
   /** Returns whether the exit code differs from the one expected for this operation. */
   public boolean isUnexpectedExitCode(int exitCode) {
@@ -164,5 +171,20 @@ public record OperationRequest(
 
   public boolean recurring() {
     return intervalMs > 0;
+  }
+
+  public boolean reserves() {
+    return task.equals(RESERVE) && !recurring();
+  }
+
+  /** Returns whether a service, as opposed to a fence device, may become active because of this. */
+  public boolean activates() {
+    return (type().isActivating() || reserves()) && !agent.isFenceDevice();
+  }
+
+  /** Returns the other node to which this operation migrates a service; otherwise null. */
+  public @Nullable String migrationTarget() {
+    String target = is(Task.MIGRATE_TO) && activates() ? meta.get("migrate_target") : null;
+    return node.equals(target) ? null : target;
   }
 }

@@ -9,11 +9,11 @@ import io.rulemaker.scheduler.config.LossDetection;
  * @param standing whether a leader with quorum considers this node active
  * @param aloneMs how long ago the validity of the last heartbeat of such a leader ended, in ms. On
  *     a slow link, heartbeats can arrive after that time and still postpone the reset.
- * @param migrationTarget whether a live migration may activate a resource on this node
+ * @param activating whether this node has accepted an activation that has no result yet
  * @param timeout the loss detection time that this node uses
  */
 public record SelfFencing(
-    Mode mode, Standing standing, long aloneMs, boolean migrationTarget, LossDetection timeout) {
+    Mode mode, Standing standing, long aloneMs, boolean activating, LossDetection timeout) {
   /** The value for a node that never promises to self-fence. */
   public static final SelfFencing NEVER =
       new SelfFencing(Mode.OFF, Standing.ALONE, Long.MAX_VALUE, false, LossDetection.DEFAULT);

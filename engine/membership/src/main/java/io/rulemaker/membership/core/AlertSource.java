@@ -59,7 +59,7 @@ public final class AlertSource {
     boolean expected = probe && end.result().exitCode() == end.key().targetRc();
     boolean ran =
         end.result().status() != ExecutionStatus.CANCELLED && !end.result().wasOnlyScheduled();
-    return ran && !expected;
+    return ran && !expected && !end.request().reserves();
   }
 
   /** Raises alerts for the changes in the view and the status. Called at the end of each step. */

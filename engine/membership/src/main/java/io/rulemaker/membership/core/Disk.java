@@ -8,6 +8,7 @@ import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ public final class Disk {
 
   /** Whether {@link #vote} has been called, so that a failed write withdraws the promised term. */
   private boolean voting;
+
+  /** Whether the term of {@link #durable} is only in memory. */
+  private boolean termUnstored;
+
+  /** The configuration that was left out of a write so that a vote can succeed; null if none. */
+  private @Nullable MemberDocument omitted;
 
   /** Receives the result of a write. */
   public interface Callback {
@@ -69,9 +76,32 @@ public final class Disk {
     return ConfigurationVersion.of(durable);
   }
 
-  /** Returns whether this member has no vote because its disk was empty or restored. */
+  /**
+   * Returns whether this member has no vote because its disk was empty or restored, or lacks its
+   * term.
+   */
   public boolean isRecovering() {
-    return durable.recovering();
+    return durable.recovering() || termUnstored;
+  }
+
+  /** Accepts a term that cannot be stored. This member has no vote until a write succeeds. */
+  public void acceptWithoutVote(long term) {
+    latest = withPromise(term);
+    durable = durable.withPromise(term);
+    termUnstored = true;
+    out.add(new MemberOutput.AdvanceTerm(term));
+  }
+
+  /** Tries again to store a term that is only in memory, if there is one. */
+  public void retryTerm(Callback callback) {
+    if (termUnstored && !isBusy()) {
+      store(latest, new Request(false, callback));
+    }
+  }
+
+  /** Returns whether the success of the current write discards a newer configuration. */
+  public boolean omitsConfiguration() {
+    return omitted != null;
   }
 
   public boolean isBusy() {
@@ -125,6 +155,7 @@ public final class Disk {
 
   private void write() {
     inProgress = latest;
+    omitted = latest.cib() == durable.cib() ? omitted : null;
     writing = waiting;
     waiting = new ArrayList<>();
     out.add(new MemberOutput.Store(++writeCount, inProgress));
@@ -151,8 +182,11 @@ public final class Disk {
         out.add(new MemberOutput.SaveMembers(members.get()));
       }
       durable = inProgress;
+      termUnstored = false;
+      omitted = null;
     } else if (voting && waiting.isEmpty()) {
-      latest = latest.withPromise(durable.promised());
+      latest = Objects.requireNonNullElse(omitted, latest).withPromise(durable.promised());
+      omitted = null;
     }
     inProgress = null;
     if (!waiting.isEmpty()) {
@@ -169,6 +203,7 @@ public final class Disk {
     waiting.addAll(0, writing.stream().filter(Request::termOnly).toList());
     writing.removeIf(Request::termOnly);
     if (!waiting.isEmpty() && waiting.stream().allMatch(Request::termOnly)) {
+      omitted = latest;
       latest = durable.withPromise(latest.promised());
     }
   }

@@ -1,16 +1,18 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holdings;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.status.StatusReplica;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +21,16 @@ public final class LocalActions {
   private final Outbox out;
   private final MemberView view;
   private final StatusReplica replica;
+  private final ActivationRule rule;
   private final DuplicateFilter received = new DuplicateFilter();
   private final Set<String> pendingKeys = new HashSet<>();
   private final Holdings holdings = new Holdings();
-  private final List<StartedFencing> fencings = new ArrayList<>();
 
-  /**
-   * A fencing in progress, with the service instance that ran on the target when it began (null if
-   * unknown).
-   */
-  private record StartedFencing(FenceNode action, @Nullable String instance) {}
+  /** The recorded instance of the target of each pending fencing when it began, if any. */
+  private final Map<TransitionKey, @Nullable String> fencings = new HashMap<>();
 
-  public LocalActions(Outbox out, MemberView view, StatusReplica replica) {
+  public LocalActions(Outbox out, MemberView view, StatusReplica replica, ActivationRule rule) {
+    this.rule = rule;
     this.out = out;
     this.view = view;
     this.replica = replica;
@@ -41,13 +41,32 @@ public final class LocalActions {
     return received.isNew(action);
   }
 
-  /** Passes an action to the resource agents, unless it is a duplicate. */
-  public void perform(PerformOperation action) {
+  /**
+   * Passes an action to the resource agents, unless it is a duplicate. Returns false if the {@link
+   * ActivationRule} forbids it.
+   */
+  public boolean perform(PerformOperation action) {
+    if (action.request().activates() && !rule.permitsActivation()) {
+      return false;
+    }
     if (receive(action)) {
       pendingKeys.add(action.key().toString());
       holdings.begin(action);
       out.add(new MemberOutput.Perform(action));
     }
+    return true;
+  }
+
+  public ActivationRule rule() {
+    return rule;
+  }
+
+  /** Returns what this node leaves running, for its request to leave. */
+  public List<Hold> announceLeave() {
+    if (holdings.all().isEmpty()) {
+      rule.recordStop();
+    }
+    return holdings.all();
   }
 
   /**
@@ -55,11 +74,10 @@ public final class LocalActions {
    * CIB if {@code proposed} is null. Ignores a duplicate.
    */
   public void fence(FenceNode action, @Nullable Element proposed) {
-    if (!received.isNew(action)) {
-      return;
+    if (received.isNew(action)) {
+      fencings.put(action.key(), view.recordedInstanceOf(action.request().target()));
+      out.add(new MemberOutput.Fence(action, proposed));
     }
-    fencings.add(new StartedFencing(action, view.instanceOf(action.request().target())));
-    out.add(new MemberOutput.Fence(action, proposed));
   }
 
   /**
@@ -73,16 +91,8 @@ public final class LocalActions {
     if (event instanceof Event.OperationFinished result) {
       pendingKeys.remove(result.key().toString());
       holdings.finish(result);
-    } else if (event instanceof Event.FencingFinished result) {
-      for (StartedFencing started : fencings) {
-        if (Objects.equals(started.action().key(), result.key())
-            && started.action().request().equals(result.request())) {
-          fencings.remove(started);
-          return started.instance();
-        }
-      }
     }
-    return null;
+    return event instanceof Event.FencingFinished result ? fencings.remove(result.key()) : null;
   }
 
   /** Returns the resources that may be active on this node. */

@@ -42,6 +42,7 @@ public record MemberContext(
     quorum.adopt(document);
     WitnessVote witness = new WitnessVote(self, out, disk, view, quorum);
     StatusReplica replica = new StatusReplica();
+    Watchdogs watchdog = new Watchdogs(self, disk, quorum, witness);
     return new MemberContext(
         self,
         out,
@@ -50,10 +51,10 @@ public record MemberContext(
         new ReconnectGrace(self),
         quorum,
         witness,
-        new Watchdogs(self, disk, quorum, witness),
+        watchdog,
         replica,
         new Reports(self.name(), self.instance()),
-        new LocalActions(out, view, replica),
+        new LocalActions(out, view, replica, new ActivationRule(self, watchdog)),
         new LocalPolicies(out),
         new AlertSource(self, out, view, replica),
         new ClientRequests(out, self.instance()),

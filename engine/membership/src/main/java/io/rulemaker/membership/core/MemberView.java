@@ -1,14 +1,21 @@
 package io.rulemaker.membership.core;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Incarnation;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +29,10 @@ public final class MemberView {
   private final Disk disk;
   private final KnownMembers known;
   private final Map<String, String> instances = new HashMap<>();
+
+  /** The fenced incarnations in all node records that this member has seen, each with its node. */
+  private final Set<List<String>> fenced = new HashSet<>();
+
   private List<String> connected = List.of();
   private List<String> members = List.of();
   private List<String> executors = List.of();
@@ -87,8 +98,30 @@ public final class MemberView {
     return instances.get(node);
   }
 
+  /** Returns the instance in the stored record of a node; null if there is none. */
+  @Nullable String recordedInstanceOf(String node) {
+    return NodeRecords.of(disk.latest().requireCib()).get(node).instance();
+  }
+
   public void recordInstance(String node, String instance) {
     instances.put(node, instance);
+  }
+
+  /** Remembers a fenced incarnation. No later record can undo that, so it need not be committed. */
+  public void learnFencing(String node, NodeRecord known) {
+    if (known.fenced()) {
+      fenced.add(List.of(node, Incarnation.of(requireNonNull(known.instance()))));
+    }
+  }
+
+  /** Returns whether a service instance must exit, because a device has fenced its incarnation. */
+  public boolean isFenced(String node, String instance) {
+    return !fenced.isEmpty() && fenced.contains(List.of(node, Incarnation.of(instance)));
+  }
+
+  /** Returns whether this member's own instance must exit. */
+  public boolean isSelfFenced() {
+    return isFenced(self.name(), self.instance());
   }
 
   /** Returns the highest term that this member has voted in or seen. */

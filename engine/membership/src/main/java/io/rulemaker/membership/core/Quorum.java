@@ -7,6 +7,7 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 import java.util.List;
@@ -36,11 +37,12 @@ public final class Quorum {
     this.counter = new QuorumCounter(rules, self.settings().quorum());
   }
 
-  /** Adopts the members and voters of a stored CIB. */
+  /** Adopts the members, voters and fenced instances of a stored CIB. */
   public void adopt(MemberDocument document) {
     Members members = membersOf(document.requireCib());
     counter.expect(members, votersOf(document.requireCib()));
     wasMember |= includesSelf();
+    NodeRecords.of(document.requireCib()).all().forEach(view::learnFencing);
     view.adopt(members, ConfigurationVersion.of(document));
   }
 

@@ -2,7 +2,6 @@ package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.SelfFencing.Mode;
-import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +19,10 @@ public final class Watchdogs {
   private final Quorum quorum;
   private final WitnessVote witness;
   private @Nullable Element cachedCib;
+  private long cachedSeconds;
   private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
-  private boolean migrationTarget;
-
-  /** The newest heartbeat that this member has sent or followed; null before the first. */
-  private @Nullable Heartbeat newest;
 
   public Watchdogs(LocalNode self, Disk disk, Quorum quorum, WitnessVote witness) {
     this.self = self;
@@ -40,7 +36,7 @@ public final class Watchdogs {
     return mode() == Mode.REQUIRED ? deviceMs : 0;
   }
 
-  /** Records the timeout that the watchdog device confirmed, in ms; 0 if there is none. */
+  /** Records the timeout of the watchdog device, in ms; 0 unless it has a feeding deadline. */
   public void armed(long timeoutMs) {
     deviceMs = timeoutMs;
   }
@@ -56,28 +52,9 @@ public final class Watchdogs {
     released = byLeader || (released && !isReliedUpon());
   }
 
-  /**
-   * Records whether a heartbeat lists this member as the target of a live migration. Only the
-   * newest heartbeat of a leader with quorum shows that a migration is over.
-   */
-  public void recordMigrationTargets(Heartbeat heartbeat) {
-    if (newest == null
-        || heartbeat.term() > newest.term()
-        || (heartbeat.term() == newest.term() && heartbeat.sentMs() >= newest.sentMs())) {
-      newest = heartbeat;
-      migrationTarget &= !heartbeat.quorate();
-    }
-    migrationTarget |= heartbeat.migrationTargets().contains(self.name());
-  }
-
-  /** Returns whether another node may activate a resource here without a local action. */
-  public boolean isMigrationTarget() {
-    return migrationTarget;
-  }
-
-  /** Returns whether others may wait for a reset that this member postpones while it is idle. */
-  public boolean postponesResetWhileIdle() {
-    return deviceMs > 0 && mode() != Mode.OFF && !migrationTarget;
+  /** Returns whether others may wait for a reset of this member. */
+  boolean hasDeadline() {
+    return deviceMs > 0;
   }
 
   public Mode mode() {
@@ -99,9 +76,11 @@ public final class Watchdogs {
   /** Returns whether the cluster is configured to rely on watchdogs. */
   public boolean isReliedUpon() {
     Element cib = disk.cib();
-    if (cib != cachedCib) {
+    if (cib != cachedCib || cachedSeconds != self.wallMs() / 1000) {
       ClusterProperties options = self.options(cib);
       cachedCib = cib;
+      cachedSeconds = self.wallMs() / 1000; // Options can have date rules.
+
       isReliedUpon = new WatchdogOptions(options::value).isActive();
     }
     return isReliedUpon;

@@ -1,20 +1,21 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Voting.WitnessVerdict;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -125,9 +126,12 @@ public final class WitnessVote {
   private void requestVote(long inTerm, long forMs) {
     if (address() != null) {
 
+      // A leader has what it wrote in this term, even if only its follower could store it.
+      boolean own = forMs > 0 && disk.latest().writtenIn() == inTerm;
+      ConfigurationVersion version = own ? ConfigurationVersion.of(disk.latest()) : version();
       WitnessVoteRequest request =
           new WitnessVoteRequest(
-              self.name(), inTerm, forMs, version(), minVersion, self.nowMs(), stopDigest);
+              self.name(), inTerm, forMs, version, minVersion, self.nowMs(), stopDigest);
       out.add(new MemberOutput.SendToWitness(address(), request));
     }
   }
@@ -151,18 +155,32 @@ public final class WitnessVote {
 
   /** Returns whether the witness's CIB differs from an older one only in that no member is up. */
   public boolean confirmsStopAfter(MemberDocument older) {
-    return observed != null
-        && ConfigurationVersion.of(older).compareTo(observed.minVersion()) < 0
-        && digestOf(older.requireCib()).equals(observed.stopDigest());
+    if (observed == null
+        || observed.stopDigest() == null
+        || ConfigurationVersion.of(older).compareTo(observed.minVersion()) >= 0) {
+      return false;
+    }
+    Element cib = older.requireCib();
+    NodeRecords nodes = NodeRecords.of(cib);
+    // This member may also have missed the fencing of an earlier incarnation of its own.
+    NodeRecords fenced =
+        nodes.with(
+            Set.of(self.name()),
+            own -> own.isIncarnationOf(self.instance()) ? own : own.fencedByDevice());
+    return List.of(digestOf(cib, nodes), digestOf(cib, fenced)).contains(observed.stopDigest());
   }
 
   /** Digests the root of a CIB, which identifies its configuration, without the member states. */
-  private String digestOf(Element cib) {
+  private String digestOf(Element cib, NodeRecords nodes) {
     Element root = cib.copyWithoutChildren().set("num_updates", null);
-    Set<String> executors = new HashSet<>(PossiblyActiveNodes.of(cib));
-    executors.removeAll(quorum.membersOf(cib).names());
-    PossiblyActiveNodes.write(root, executors);
-    PossiblyActiveNodes.writeStopped(root, Set.of());
+    nodes
+        .with(
+            quorum.membersOf(cib).names(),
+            known ->
+                known.fenced() || !known.leftRunning().isEmpty()
+                    ? known
+                    : NodeRecord.NONE.withWatchdog(known.watchdog()))
+        .writeTo(root);
     Map<String, String> sorted = new TreeMap<>();
     root.forEachAttribute(sorted::put);
     return UUID.nameUUIDFromBytes(sorted.toString().getBytes(StandardCharsets.UTF_8)).toString();
@@ -307,8 +325,11 @@ public final class WitnessVote {
     if (!version.equals(minVersion)) {
       minVersion = version;
       Set<String> members = quorum.membersOf(cib).names();
+      NodeRecords nodes = NodeRecords.of(cib);
       stopDigest =
-          Collections.disjoint(PossiblyActiveNodes.of(cib), members) ? digestOf(cib) : null;
+          members.stream().map(nodes::get).noneMatch(NodeRecord::mayRun)
+              ? digestOf(cib, nodes)
+              : null;
       requestVote(inTerm);
     }
     return last != null && holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;

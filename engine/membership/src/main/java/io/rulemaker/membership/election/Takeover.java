@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.status.NodeState.Phase;
@@ -14,6 +13,8 @@ import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -34,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The initial state of a new leader: the newest configuration among its voters, and the best copy
@@ -132,7 +135,7 @@ public final class Takeover {
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
     return !isQuorate(source)
-        && !PossiblyActiveNodes.of(cib).contains(member)
+        && !NodeRecords.of(cib).get(member).mayRun()
         && !quorum.isIgnoredBy(cib);
   }
 
@@ -191,7 +194,7 @@ public final class Takeover {
    * lost.
    */
   private void findRegisteredNodes() {
-    for (String name : PossiblyActiveNodes.of(document.requireCib())) {
+    for (String name : NodeRecords.of(document.requireCib()).names(NodeRecord.State.MAY_RUN)) {
       if (!follows(name)) {
         left.remove(name);
         List<String> category =
@@ -201,6 +204,13 @@ public final class Takeover {
         }
       }
     }
+  }
+
+  /** Returns the service instances that a leader has seen stop cleanly, without a commit. */
+  public Set<String> stoppedInstances() {
+    return sources.stream()
+        .flatMap(status -> Stream.of(status.root().get(StatusReplica.STOPS, "").split(" ")))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private boolean hasStatus() {

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.HeldResource;
+import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
@@ -120,8 +121,11 @@ final class ExecutorActions {
       OperationRequest origin = each.origin();
       if ((shutdown == Task.STOP || isPromoted(each)) && attempted.add(origin.resource())) {
         TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
-        perform(
-            new PerformOperation(key, disk.promised(), node, origin.withTask(shutdown.toString())));
+        OperationRequest request = origin.withTask(shutdown.toString());
+        if (each.hold().state() == Hold.State.RESERVED) {
+          request = request.withMeta(OperationRequest.AWAITS_MIGRATION, "true");
+        }
+        perform(new PerformOperation(key, disk.promised(), node, request));
         return;
       }
     }

@@ -239,7 +239,7 @@ public final class ExecutorNode implements Participant {
     if (message instanceof MemberMessage.Heartbeat heartbeat) {
       handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
-      if (fenced.instance().equals(instance)) {
+      if (fenced.node().equals(settings.node()) && fenced.instance().equals(instance)) {
         leave(MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof PerformOperation action) {

@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
@@ -35,6 +36,7 @@ public final class FencingCoordinator {
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
+  private final QuorumCounter counter;
   private final LocalActions localActions;
   private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
@@ -43,13 +45,13 @@ public final class FencingCoordinator {
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
-  private boolean selfFenced;
   private int unscheduled;
 
   public FencingCoordinator(MemberContext member, List<Fencing> before) {
     this.self = member.self();
     this.out = member.out();
     this.disk = member.disk();
+    this.counter = member.quorum().counter();
     this.localActions = member.localActions();
     this.history = new FencingHistory(self, disk, before);
   }
@@ -168,6 +170,12 @@ public final class FencingCoordinator {
     }
     fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
     boolean unfences = fencing.request().unfences();
+    if (!unfences
+        && counter.canAttest(target)
+        && candidates.stream().anyMatch(name -> counter.canAttest(name) && !name.equals(target))) {
+      // With two_node, a third member would fence for a voter that has already lost the race.
+      candidates.removeIf(name -> !counter.canAttest(name));
+    }
     // A node fences itself only if it is the sole member or the agent requires it.
     if (candidates.remove(target)
         && (candidates.isEmpty() || unfences || !fencing.remaining.isEmpty())) {
@@ -252,7 +260,7 @@ public final class FencingCoordinator {
     FencingRequest request = fencing.request();
     if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
-      selfFenced |= request.target().equals(self.name());
+
     } else if (!request.unfences() && !fencing.targetRestarted) {
       lastFailed.put(request.target(), request);
     }
@@ -305,11 +313,6 @@ public final class FencingCoordinator {
         out.add(new MemberOutput.EndWatchdogWait(node));
       }
     }
-  }
-
-  /** Returns whether this leader has outlived its own fencing, as it does with storage fencing. */
-  public boolean isSelfFenced() {
-    return selfFenced;
   }
 
   /** Returns whether a report belongs to a fencing in progress. */

@@ -11,7 +11,6 @@ import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +57,7 @@ public final class FencingHistory {
         fencing.origin,
         result,
         self.nowMs() - fencing.startedMs,
-        fencing.proposed,
-        fencing.targetInstance);
+        fencing.proposed);
   }
 
   private void add(
@@ -67,8 +65,7 @@ public final class FencingHistory {
       String origin,
       FencingResult result,
       long tookMs,
-      @Nullable Element proposed,
-      @Nullable String instance) {
+      @Nullable Element proposed) {
     Element cib = proposed != null ? proposed : disk.latest().requireCib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     String detail =
@@ -85,7 +82,6 @@ public final class FencingHistory {
             detail,
             tookMs,
             byDevice ? FencingDigest.of(cib) : null,
-            byDevice && !request.unfences() ? instance : null,
             watchdogWaitOf(result),
             result.fellBack()));
   }
@@ -99,7 +95,7 @@ public final class FencingHistory {
 
   /** Records a fencing that an earlier leader initiated. */
   public void recordInherited(FencingFinished event) {
-    add(event.request(), EARLIER_LEADER, event.result(), 0, null, null);
+    add(event.request(), EARLIER_LEADER, event.result(), 0, null);
   }
 
   /**
@@ -111,7 +107,7 @@ public final class FencingHistory {
     String reason =
         append(result.reason(), "the leader changed, so the new leader repeats it if necessary");
     FencingResult explained = new FencingResult(result.outcome(), reason, result.device());
-    add(event.request(), EARLIER_LEADER, explained, 0, null, null);
+    add(event.request(), EARLIER_LEADER, explained, 0, null);
   }
 
   private static String append(String detail, String addition) {
@@ -122,18 +118,9 @@ public final class FencingHistory {
     add(new Fencing(target, "off", "operator", self.wallMs(), "confirmed", "", 0));
   }
 
-  /**
-   * Removes the entries of a node, or of all nodes if it is null. An entry that identifies a fenced
-   * instance is kept until its node has rejoined, because members use it to reject that instance.
-   *
-   * @return the nodes for which an entry was kept
-   */
-  public List<String> clear(@Nullable String node, Predicate<String> hasRejoined) {
-    Predicate<Fencing> selected = fencing -> node == null || node.equals(fencing.target());
-    changed |=
-        fencings.removeIf(
-            selected.and(each -> each.instance() == null || hasRejoined.test(each.target())));
-    return fencings.stream().filter(selected).map(Fencing::target).distinct().toList();
+  /** Removes the entries of a node, or of all nodes if it is null. */
+  public void clear(@Nullable String node) {
+    changed |= fencings.removeIf(fencing -> node == null || node.equals(fencing.target()));
   }
 
   private void add(Fencing fencing) {

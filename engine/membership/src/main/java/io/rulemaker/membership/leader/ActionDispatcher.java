@@ -1,10 +1,14 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -24,7 +28,6 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
-import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
@@ -32,18 +35,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Sends the controller's actions to their nodes once the {@code RegistrationBarrier} lets them
- * pass, unless the {@link ExclusionGuard} refuses them. For actions that are never sent, it
- * generates results that the controller receives after its current step.
+ * Sends the controller's actions to their nodes once a quorum has recorded what the next leader
+ * must know of them, unless the {@link ExclusionGuard} refuses them. For actions that are never
+ * sent, it generates results that the controller receives after its current step.
  */
 final class ActionDispatcher {
-  private static final String NOT_REGISTERED =
-      "the action was not dispatched: without quorum, its node cannot be recorded as active";
   private static final long RECALL_MS = 10_000;
   private static final String OUTDATED = "the cluster changed before the action was dispatched";
 
@@ -53,23 +55,27 @@ final class ActionDispatcher {
   private final LocalActions localActions;
   private final Term term;
   private final LeaderController control;
-  private final Replication replication;
   private final NodeRegistry registry;
   private final ExclusionGuard guard;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final Map<PerformOperation, Long> sentMs = new LinkedHashMap<>();
+  private final Reservations reservations;
   private final List<Event> results = new ArrayList<>();
   private final List<PerformOperation> refused = new ArrayList<>();
+  private final List<Effect> deferred = new ArrayList<>();
 
-  ActionDispatcher(LeaderContext leader, Replication replication) {
+  /** The actions of the last decision that were deferred for too long. They are never sent. */
+  private final List<PerformOperation> expired = new ArrayList<>();
+
+  ActionDispatcher(LeaderContext leader) {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
     this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.control = leader.control();
-    this.replication = replication;
+    this.reservations = new Reservations(leader);
     this.registry = leader.registry();
     this.guard = registry.guard();
     this.fencings = leader.fencings();
@@ -81,42 +87,70 @@ final class ActionDispatcher {
     results.add(action.finished(OperationResult.refused()));
   }
 
-  /** Dispatches an action now, or once it has passed the barrier. */
+  /** Dispatches an action now, or once it is ready. */
   void submit(PerformOperation action) {
-    // Without quorum nothing can be committed, but a node is listed as long as it runs a resource.
-    boolean restarts = !term.quorate() && guard.isRestart(action.node(), action.request());
-    switch (registry.barrier().check(action, restarts || isListed(action))) {
-      case DISPATCH -> send(action);
-      case REJECT -> reject(action, NOT_REGISTERED);
-      case DEFERRED -> {}
+    if (!isReady(action)) {
+      deferred.add(action);
+    } else if (isListed(action)
+        || !action.request().type().isActivating()
+        || "ignore".equals(control.noQuorumPolicy())) {
+      sendWhenReserved(action);
+    } else {
+      control.note("cannot activate resources on " + action.node() + " without quorum");
+      results.add(action.finished(OperationResult.expired()));
     }
   }
 
-  /**
-   * Returns whether the next leader will know the nodes that an action can affect. A partition
-   * without quorum cannot commit the target of a migration, but any other partition must fence it.
-   */
-  private boolean isCommitted(PerformOperation action) {
-    return replication.isRegistered(action.node())
-        && (!term.quorate()
-            || ExclusionGuard.arrivalOf(action.request())
-                .map(this::isReadyForMigration)
-                .orElse(true));
+  /** Returns whether an action has nothing to wait for. Without quorum, no commit can follow. */
+  private boolean isReady(Effect effect) {
+    if (effect instanceof FenceNode unfencing) {
+      return !term.quorate() || registry.isRecorded(unfencing.request().target());
+    }
+    PerformOperation action = (PerformOperation) effect;
+    return (view.isMember(action.node()) || term.followers().isIntroduced(action.node()))
+        && !reservations.isPending(action.request())
+        && (!term.quorate() || isListed(action));
   }
 
-  /** A watchdog resets only a member that knows that it may be running a resource. */
-  private boolean isReadyForMigration(Holder target) {
-    return replication.isCommitted(target)
-        && (promises.waitMs(target.node()) == 0
-            || term.heartbeats().isMigrationAcknowledgedBy(target.node()));
-  }
-
-  /** A migration also waits for a change that redefines its resource, which will withdraw it. */
+  /** Returns whether a quorum has stored everything that the next leader must know of an action. */
   private boolean isListed(PerformOperation action) {
-    return (!control.fences() || isCommitted(action))
-        && ExclusionGuard.arrivalOf(action.request())
-            .map(replication::staysConfigured)
-            .orElse(true);
+    OperationRequest request = action.request();
+    List<String> nodes =
+        List.of(
+            action.node(), Objects.requireNonNullElse(request.migrationTarget(), action.node()));
+    boolean recorded =
+        !control.fences()
+            || (nodes.stream().allMatch(registry::isRecorded)
+                && (!request.activates() || registry.areFencingsRecorded()));
+    return recorded
+        && (!request.activates() || nodes.stream().allMatch(promises::permitsActivation));
+  }
+
+  /** Sends an action. A live migration first needs a reservation, and fails if that does. */
+  private void sendWhenReserved(PerformOperation action) {
+    if (action.request().migrationTarget() == null || !obstacles(action).isEmpty()) {
+      send(action);
+      return;
+    }
+    OperationResult reserved = reservations.resultFor(action.request()).orElse(null);
+    if (reserved == null) {
+      deferred.add(action);
+      send(reservations.begin(action.request()));
+    } else if (reserved.exitCode() == ExitCode.OK) {
+      send(action);
+    } else {
+      results.add(action.finished(reserved));
+    }
+  }
+
+  Reservations reservations() {
+    return reservations;
+  }
+
+  void renewReservations() {
+    if (control.controller().decision() != null && !term.guard().isLeaseInDoubt()) {
+      reservations.drainRenewals().forEach(this::send);
+    }
   }
 
   /** Sends an action to a node, unless it could violate mutual exclusion. */
@@ -132,40 +166,57 @@ final class ActionDispatcher {
       results.add(action.finished(OperationResult.refused()));
       return;
     }
-    guard.recordDispatch(node, action);
-    if (node.equals(self.name())) {
-      localActions.perform(action);
-    } else if (view.isMember(node)) {
-      sentMs.put(action, self.nowMs());
-      out.send(node, term.followers().dispatchTo(node, action));
-    } else {
-      out.send(node, forExecutor(action));
+    PerformOperation sent =
+        Holdings.determinesState(action.request())
+                && mayStillArrive(Holder.connected(node, action.request().resource()))
+            ? action.with(action.request().withMeta(OperationRequest.AWAITS_MIGRATION, "true"))
+            : action;
+    if (!view.isMember(node)) {
+      out.send(node, forExecutor(sent));
+    } else if (!node.equals(self.name())) {
+      sentMs.put(sent, self.nowMs());
+      out.send(node, new Dispatch(sent, term.followers().instance(node)));
+    } else if (!localActions.perform(sent)) {
+      Optional.of(action.finished(OperationResult.expired()))
+          .filter(reservations::handleResult)
+          .ifPresent(results::add);
+      return;
     }
+    guard.recordDispatch(node, sent);
   }
 
   /** Asks a responsive member to reject the unanswered actions that it has never received. */
   void recallLost(String node) {
-    sentMs.keySet().removeIf(action -> !control.controller().isAwaitingResult(action));
+    sentMs
+        .keySet()
+        .removeIf(
+            action ->
+                !control.controller().isAwaitingResult(action.key())
+                    && !reservations.isPending(action.request()));
     for (Map.Entry<PerformOperation, Long> sent : sentMs.entrySet()) {
       if (sent.getKey().node().equals(node) && self.nowMs() - sent.getValue() > RECALL_MS) {
         sent.setValue(self.nowMs());
-        out.send(node, new Dispatch(sent.getKey(), null, Long.MIN_VALUE));
+        out.send(node, new Dispatch(sent.getKey(), null));
       }
     }
   }
 
+  /** Returns whether no operation on a node can show that an instance is not going to run there. */
+  boolean mayStillArrive(Holder target) {
+    return guard.mayStillArrive(
+        target, control.controller().plan().needsFencing(target.resource()));
+  }
+
   /**
    * Withholds the parameters of a resource that may not run on an executor. It still stops and
-   * probes what it holds, with the parameters that it received earlier. It has received none for an
-   * instance that arrives by live migration.
+   * probes what it holds, with the parameters that it received earlier.
    */
   private PerformOperation forExecutor(PerformOperation action) {
     String resource = action.request().resource();
-    boolean arriving = guard.isArriving(action.node(), resource);
-    return control.controller().plan().mayReceiveParameters(action.node(), resource, arriving)
+    return action.request().reserves()
+            || control.controller().plan().mayReceiveParameters(action.node(), resource)
         ? action
-        : new PerformOperation(
-            action.key(), action.term(), action.node(), action.request().withParametersWithheld());
+        : action.with(action.request().withParametersWithheld());
   }
 
   /** Returns the holders because of which an action is unsafe now. */
@@ -176,7 +227,7 @@ final class ActionDispatcher {
         action.node(),
         action.request(),
         plan.needsFencing(resource),
-        node -> control.isRemote(node) && !plan.mayReceiveParameters(node, resource, false));
+        node -> control.isRemote(node) && !plan.mayReceiveParameters(node, resource));
   }
 
   private static String describeRefusal(OperationRequest request, Set<Holder> holders) {
@@ -194,28 +245,34 @@ final class ActionDispatcher {
     return refused;
   }
 
-  /**
-   * Dispatches the deferred actions for nodes that the CIB now lists as possibly active, if the
-   * controller still needs them.
-   */
-  void releaseRegistered() {
-    for (PerformOperation action : registry.barrier().release(this::isListed)) {
-      term.whenLeaseValid(new LeaderWork.SendAction(action));
-    }
+  /** Resubmits the deferred actions that are ready, or that a new decision makes obsolete. */
+  void releaseDeferred() {
+    List<Effect> due =
+        deferred.stream().filter(each -> control.controller().waits() || isReady(each)).toList();
+    deferred.removeAll(Set.copyOf(due));
+    due.forEach(action -> term.whenLeaseValid(new LeaderWork.SendAction(action)));
   }
 
-  void sendIfAwaited(PerformOperation action) {
-    if (!control.controller().isAwaitingResult(action)) {
-      return;
+  /** Subjects a deferred action to all checks again, unless a new decision is due. */
+  void sendIfAwaited(Effect effect) {
+    Controller controller = control.controller();
+    if (effect instanceof FenceNode action && controller.isAwaitingResult(action.key())) {
+      if (controller.waits()) {
+        skip(action, Outcome.HELD, OUTDATED);
+      } else {
+        fence(action);
+      }
+    } else if (effect instanceof PerformOperation action
+        && controller.isAwaitingResult(action.key())) {
+      if (controller.waits()) {
+        results.add(action.finished(OperationResult.undelivered(OUTDATED)));
+      } else {
+        control.restartTimeout(action);
+        submit(action);
+      }
     }
-    // The change for which a migration has waited may have redefined its resource.
-    if (action.request().is(Task.MIGRATE_TO) && control.controller().waits()) {
-      // Submit the result directly, because this can run outside a controller step.
-      Event result = action.finished(OperationResult.undelivered(OUTDATED));
-      term.whenLeaseValid(new LeaderWork.RunController(List.of(result)));
-    } else {
-      control.restartTimeout(action);
-      send(action);
+    if (!results.isEmpty()) { // This can run outside a controller step.
+      term.whenLeaseValid(new LeaderWork.RunController(drainResults()));
     }
   }
 
@@ -224,42 +281,36 @@ final class ActionDispatcher {
    * skipped. It must not fail, because a failed stop would get a healthy node fenced.
    */
   Event handleTimer(ControllerTimer timer) {
-    PerformOperation action = registry.barrier().expire(timer).orElse(null);
-    if (action == null || !control.controller().isAwaitingResult(action)) {
+    PerformOperation action =
+        new Effects(deferred)
+            .of(PerformOperation.class).stream()
+                .filter(each -> ControllerTimer.of(each).equals(timer))
+                .findFirst()
+                .orElse(null);
+    if (action == null || !control.controller().isAwaitingResult(action.key())) {
       return new Event.TimerFired(timer);
     }
+    deferred.remove(action);
+    expired.add(action);
     String reason =
         isListed(action)
-            ? "it has not registered with the leader; check its service and its disk"
+            ? "it has not registered, or its migration target is silent; check their services"
             : "a quorum has not stored the configuration; check the disks of the members";
     control.note("cannot dispatch actions to " + action.node() + ": " + reason);
     return action.finished(OperationResult.expired());
   }
 
-  /** Returns the event that requests a decision, once a skipped action would pass the barrier. */
+  /** Returns the event that requests a decision, once a skipped action could be sent. */
   Optional<Event> resumeExpired() {
-    return registry.barrier().releaseExpired(this::isListed)
+    return expired.removeIf(this::isReady)
         ? Optional.of(new Event.DispatchResumed())
         : Optional.empty();
   }
 
-  /** Rejects all deferred actions because a new decision is due. */
-  void withdrawDeferred() {
-    for (PerformOperation action : registry.barrier().drainAll()) {
-      reject(action, OUTDATED);
-    }
-  }
-
-  /**
-   * Rejects the actions held by the registration barrier after quorum is lost. Otherwise they could
-   * still be dispatched before the controller withdraws them.
-   */
-  void handleQuorumLoss() {
-    registry.barrier().drainAll().forEach(action -> reject(action, NOT_REGISTERED));
-  }
-
-  private void reject(PerformOperation action, String reason) {
-    results.add(action.finished(OperationResult.undelivered(reason)));
+  /** Forgets the actions that were not sent, because a new decision replaces them. */
+  void beginTransition() {
+    List.of(deferred, expired, refused).forEach(List::clear);
+    reservations.forgetResults();
   }
 
   /** Returns a fencing that belongs to no transition. */
@@ -283,6 +334,13 @@ final class ActionDispatcher {
     } else if (view.isIsolated() && !target.equals(self.name())) {
       String reason = " is not fenced, because this node cannot reach the message brokers";
       skip(action, Outcome.FAILED, target + reason);
+    } else if (unfences && !isReady(action)) {
+      deferred.add(action); // Another leader may still inherit a record of its fencing.
+    } else if (unfences
+        && !term.quorate()
+        && (registry.isRecorded(target) || !guard.holds(target).isEmpty())) {
+      // A quorum may have fenced this incarnation, and recovered its resources elsewhere.
+      skip(action, Outcome.HELD, target + " is not unfenced without quorum, unless it is rebooted");
     } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
       skip(
           action,

@@ -79,14 +79,17 @@ public final class ControlLoop {
 
   /** Applies an event to the registry just before the controller receives it. */
   private Event prepare(Event event) {
+    if (event instanceof Event.MembershipChanged change && !change.joined().isEmpty()) {
+      reservations().recordJoin(change.joined());
+    }
     // A node that is admitted again has rebooted since it was fenced.
     if (event instanceof Event.FencingFinished fencing
         && fencing.confirmsTargetDown()
         && !term.followers().has(fencing.request().target())) {
-      registry.recordDown(fencing.request().target());
+      registry.recordDown(fencing.request().target(), fencing.result());
     }
     return event instanceof Event.MembershipChanged change
-        ? registry.awaited().complete(registry.withStoppedMembers(change))
+        ? registry.awaited().complete(registry.withDownNodes(change))
         : event;
   }
 
@@ -165,15 +168,14 @@ public final class ControlLoop {
 
   /** Executes effects, and then resumes the work that they have unblocked. */
   void execute(Effects effects) {
+    dispatcher.renewReservations();
     effects.all().forEach(this::executeEffect);
-    promises.releaseIfUnused();
+    promises.applySettings();
     registry.forgetDeletedNodes();
     publish();
     advanceReplication();
     membership.updateRegistry();
-    if (control.controller().waits()) {
-      dispatcher.withdrawDeferred();
-    }
+
     boolean holdersChanged = holders.advance();
     List<Event> results = dispatcher.drainResults();
     if (holdersChanged || !results.isEmpty()) {
@@ -201,7 +203,7 @@ public final class ControlLoop {
     } else if (effect instanceof Effect.Note note) {
       control.note(note.text());
     } else if (effect instanceof Effect.Decided decided) {
-      registry.barrier().forgetExpired();
+      dispatcher.beginTransition();
       registry.leaveRequests().forgetPermissions();
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
@@ -227,15 +229,25 @@ public final class ControlLoop {
     }
     work.forEach(term::whenLeaseValid);
     replication.startNext();
+    promises.applySettings();
     term.whenLeaseValid(LeaderWork.Update.LOSS_DETECTION);
     membership.advance();
     membership.updateRegistry();
     publish();
   }
 
-  /** Records a node's new watchdog timeout in the status, and updates {@code have-watchdog}. */
-  void submitPromise(Event change) {
-    submit(change);
-    term.whenLeaseValid(LeaderWork.Update.HOUSEKEEPING);
+  /** Updates the watchdog promises, their copies in the status, and {@code have-watchdog}. */
+  void updatePromises() {
+    List<Event> changes = promises.refresh();
+    if (changes.isEmpty()) {
+      membership.updateRegistry();
+    } else {
+      run(changes);
+      replication.requestHousekeeping();
+    }
+  }
+
+  Reservations reservations() {
+    return dispatcher.reservations();
   }
 }

@@ -101,14 +101,14 @@ final class ExecutorAdmission {
 
   private void admitNow(String node, RegisterExecutor request) {
     String instance = request.instance();
-    if (!view.executors().contains(node)) {
+    if (!view.executors().contains(node) || view.isFenced(node, instance)) {
       return;
     }
     if (!term.followers().has(node, instance)) {
       term.followers().addExecutor(node, instance);
       view.recordInstance(node, instance);
       long lastReport = request.acknowledged() + request.reports().size();
-      registry.guard().admit(node, instance, lastReport, request.holds());
+      registry.admit(node, instance, lastReport, request.holds());
       admission.begin(node, instance, new LeaderWork.AdmitExecutor(node, request));
     } else if (term.followers().isIntroduced(node)) {
       acknowledgements.send(node);
@@ -140,7 +140,6 @@ final class ExecutorAdmission {
     List<Event> events = admission.eventsOf(node, history, request.leaving(), batch);
     // The status may lack these actions, so probe their resources after they have finished.
     request.busyResources().forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
-    registry.barrier().forget(node);
 
     admission.introduce(node, events, () -> acknowledgements.send(node));
     admission.finish();

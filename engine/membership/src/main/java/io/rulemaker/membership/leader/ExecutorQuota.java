@@ -1,7 +1,6 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.Hold;
@@ -78,9 +77,7 @@ final class ExecutorQuota {
    */
   boolean permits(String executor, Event event, List<Event> accepted) {
     if (event instanceof Event.OperationFinished done) {
-      long term = control.controller().identity().term();
-      var action = new Effect.PerformOperation(done.key(), term, executor, done.request());
-      return control.controller().isAwaitingResult(action)
+      return control.controller().isAwaitingResult(done.key())
           || !isFull(executor)
           || isRecorded(executor, done.request());
     }

@@ -19,6 +19,8 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,8 @@ final class FencingHandler {
   private final ActionDispatcher dispatcher;
   private final ControlLoop loop;
   private final Partition partition;
+  private final NodeRegistry registry;
+  private final LeaderController control;
 
   FencingHandler(
       LeaderContext leader, ActionDispatcher dispatcher, ControlLoop loop, Partition partition) {
@@ -51,6 +55,8 @@ final class FencingHandler {
     this.dispatcher = dispatcher;
     this.loop = loop;
     this.partition = partition;
+    this.registry = leader.registry();
+    this.control = leader.control();
   }
 
   /**
@@ -65,9 +71,9 @@ final class FencingHandler {
       ended(ended, FencingCoordinator.resultOf(ended, event));
     } else if (known) {
       loop.publish(); // The fencing is being retried on another fencer.
-    } else if (recordInheritedFencing(event, targetInstance)) {
-      List<Event> events = new ArrayList<>(List.of(event));
-      if (event.confirmsTargetDown()) {
+    } else {
+      List<Event> events = new ArrayList<>(inherit(event, targetInstance, true));
+      if (!events.isEmpty() && event.confirmsTargetDown()) {
         events.addAll(removeFenced(event.request().target()));
       }
       loop.run(events);
@@ -75,21 +81,22 @@ final class FencingHandler {
   }
 
   /**
-   * Records a fencing that an earlier leader initiated and returns whether its result is valid. The
-   * result is invalid if the target is connected or has restarted since. An inherited watchdog
-   * result is always invalid, because the target may have kept feeding its watchdog under a later
-   * leader.
+   * Records a fencing that an earlier leader initiated and returns its events if its result is
+   * valid. The result is invalid if the target has restarted or may have been unfenced since, or if
+   * it follows and cannot be removed in this step. An inherited watchdog result is always invalid,
+   * because the target may have kept feeding its watchdog under a later leader.
    */
-  boolean recordInheritedFencing(FencingFinished event, @Nullable String targetInstance) {
-    boolean valid = isInheritedResultValid(event, targetInstance);
-    if (valid) {
+  List<Event> inherit(FencingFinished event, @Nullable String targetInstance, boolean mayRemove) {
+    boolean stays =
+        !mayRemove && event.confirmsTargetDown() && term.followers().has(event.request().target());
+    if (!stays && isInheritedResultValid(event, targetInstance)) {
       fencings.history().recordInherited(event);
-    } else if (!event.result().byWatchdog()
-        || !fencings.targets().contains(event.request().target())) {
-      // An inherited wait must not appear as a success while this leader is repeating it.
+      return List.of(event);
+    }
+    if (!event.result().byWatchdog()) { // An inherited wait proves nothing.
       fencings.history().recordUnaccepted(event);
     }
-    return valid;
+    return List.of();
   }
 
   private boolean isInheritedResultValid(FencingFinished event, @Nullable String targetInstance) {
@@ -97,15 +104,17 @@ final class FencingHandler {
       return true;
     }
     String target = event.request().target();
-    if (view.executors().contains(target) || event.result().byWatchdog()) {
+    if (Boolean.TRUE.equals(control.usesStorageFencing())
+        || view.executors().contains(target)
+        || event.result().byWatchdog()) {
       return false;
     }
     if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target)) {
       // The target may have rebooted and gained quorum from a vote, without naming its instance.
       return false;
     }
-    String known = target.equals(self.name()) ? self.instance() : term.instance(target);
-    return known == null ? !term.followers().has(target) : known.equals(targetInstance);
+    String admitted = registry.recordOf(target).instance();
+    return admitted == null || admitted.equals(targetInstance);
   }
 
   private void ended(PendingFencing fencing, FencingResult result) {
@@ -138,6 +147,9 @@ final class FencingHandler {
    * controller.
    */
   private List<Event> removeFenced(String target) {
+    if (target.equals(self.name())) {
+      view.learnFencing(target, registry.recordOf(target).fencedByDevice());
+    }
     if (!term.followers().has(target) || target.equals(self.name())) {
       return List.of();
     }
@@ -163,14 +175,9 @@ final class FencingHandler {
   }
 
   Reply clearFencingHistory(@Nullable String node) {
-    List<String> kept = fencings.history().clear(node, term.followers()::has);
+    fencings.history().clear(node);
     loop.submit(List.of());
-    return kept.isEmpty()
-        ? new Reply.Done("")
-        : invalid(
-            "cleared the history except for the successful fencing of "
-                + String.join(", ", kept)
-                + ", which is needed until the node rejoins");
+    return new Reply.Done("");
   }
 
   private static Reply fencingReply(String node, String action, FencingResult result) {

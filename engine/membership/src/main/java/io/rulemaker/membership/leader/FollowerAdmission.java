@@ -27,7 +27,7 @@ record FollowerAdmission(
   /** Records a new follower, and completes its admission once the controller can take a step. */
   void begin(String node, String instance, LeaderWork completion) {
     fencings.recordInstanceUp(node, instance);
-    registry.forget(node);
+    registry.leaveRequests().forget(node);
     term.whenLeaseValid(completion);
   }
 

@@ -34,11 +34,10 @@ record HeartbeatResponseHandler(
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }
-    promises.recordResponse(sender, response).ifPresent(loop::submitPromise);
+
     policies.usableBy(sender, response.policyProblem());
-    if (response.migrationTarget()
-        && term.heartbeats().acknowledgeMigration(sender, response.sentMs())) {
-      term.whenLeaseValid(LeaderWork.Update.REGISTRY);
+    if (promises.recordResponse(sender, response)) {
+      term.whenLeaseValid(LeaderWork.Update.WATCHDOGS);
     }
   }
 

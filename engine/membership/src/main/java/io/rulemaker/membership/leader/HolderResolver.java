@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader;
 import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
@@ -22,6 +23,7 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
@@ -53,6 +55,7 @@ final class HolderResolver {
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
+  private final NodeRegistry registry;
   private final ExclusionGuard guard;
   private final FencingCoordinator fencings;
   private final ActionDispatcher dispatcher;
@@ -63,9 +66,6 @@ final class HolderResolver {
 
   /** The holders that the last decision did not know of, and for which it has had no action. */
   private final Map<Holder, Hold> overlooked = new TreeMap<>();
-
-  /** The requests of this leader's live migrations, by target, which has no definition yet. */
-  private final Map<Holder, OperationRequest> migrations = new HashMap<>();
 
   /**
    * The instances that were deleted or renamed in maintenance mode, and have had no action since.
@@ -83,7 +83,8 @@ final class HolderResolver {
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
-    this.guard = leader.registry().guard();
+    this.registry = leader.registry();
+    this.guard = registry.guard();
     this.fencings = leader.fencings();
     this.dispatcher = dispatcher;
     this.pause = pause;
@@ -93,7 +94,7 @@ final class HolderResolver {
   /** Follows the transitions. A refusal applies until the next decision. */
   void observe(Effect effect) {
     if (effect instanceof Effect.Decided) {
-      dispatcher.refused().clear();
+
       findOverlooked(control.controller().plan());
     } else if (effect instanceof PerformOperation action) {
       observeOperation(action);
@@ -106,7 +107,7 @@ final class HolderResolver {
 
   private void observeOperation(PerformOperation action) {
     OperationRequest request = action.request();
-    ExclusionGuard.arrivalOf(request).ifPresent(target -> migrations.put(target, request));
+
     Holder holder = Holder.connected(request.node(), request.resource());
     if (Holdings.determinesState(request)) {
       disowned.remove(holder);
@@ -116,6 +117,7 @@ final class HolderResolver {
     if (overlooked.containsKey(holder)
         && Holdings.determinesState(request)
         && !needsProbeFirst(action)
+        && !dispatcher.mayStillArrive(holder)
         && dispatcher.obstacles(action).isEmpty()) {
       overlooked.remove(holder);
     }
@@ -233,11 +235,13 @@ final class HolderResolver {
     if (reported.stream().noneMatch(holder -> holder.is(node, instance))) {
       return false;
     }
-    guard.release(node, instance);
+
     Holder holder = Holder.connected(node, instance);
     Hold hold = guard.holdOf(holder);
     if (hold != null && canProbe(holder, hold)) {
       probe(probeOf(holder, hold).withMeta(OperationRequest.RELEASED, "true"));
+    } else if (guard.contact(node) == Contact.LEFT || (hold != null && hold.agent() == null)) {
+      registry.release(node, instance);
     }
     return true;
   }
@@ -277,7 +281,7 @@ final class HolderResolver {
     found.addAll(overlooked.keySet());
     attempted.removeAll(overlooked.keySet()); // Only a failed attempt delays the next one.
     overlooked.clear();
-    migrations.keySet().removeIf(target -> !guard.isHeld(target));
+
     disowned.removeIf(holder -> !guard.isHeld(holder));
     Map<String, String> configured =
         decision.nodes().values().stream().anyMatch(ObservedNode::maintenance)
@@ -320,22 +324,20 @@ final class HolderResolver {
         });
   }
 
-  /** The agent is unknown if an earlier leader began a live migration to the node. */
+  /** The agent is unknown if only an executor has reported a migration to the node. */
   private boolean canProbe(Holder holder, Hold hold) {
-    return guard.isHeld(holder) && (hold.agent() != null || migrations.containsKey(holder));
+    return guard.isHeld(holder) && hold.agent() != null && !dispatcher.mayStillArrive(holder);
   }
 
-  /** A node remembers the parameters of everything that it holds, except for arrivals. */
+  /** A node remembers the parameters of everything that it holds. */
   private OperationRequest probeOf(Holder holder, Hold hold) {
     String node = holder.node();
     String id = hold.resource();
-    if (hold.agent() == null) {
-      return probeOf(node, id, requireNonNull(migrations.get(holder)));
-    }
+    AgentId agent = requireNonNull(hold.agent());
 
-    var bare = new OperationRequest(id, hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
+    var bare = new OperationRequest(id, agent, "monitor", 0, node, Map.of(), Map.of(), 0, 0);
     OperationRequest probe = probeOf(node, id, bare.withoutDefinition());
-    return mayForget(holder, hold.agent().type())
+    return mayForget(holder, agent.type())
         ? probe.withMeta(OperationRequest.FORGOTTEN, "true")
         : probe;
   }
@@ -372,9 +374,15 @@ final class HolderResolver {
    * be probed, and the result causes a new decision.
    */
   boolean awaitsProbe(String node) {
-    return overlooked.entrySet().stream()
-        .filter(each -> each.getKey().node().equals(node) && !found.contains(each.getKey()))
-        .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
+    boolean arriving =
+        term.quorate()
+            && guard.holds(node).stream()
+                .anyMatch(
+                    hold -> dispatcher.mayStillArrive(Holder.connected(node, hold.resource())));
+    return arriving
+        || overlooked.entrySet().stream()
+            .filter(each -> each.getKey().node().equals(node) && !found.contains(each.getKey()))
+            .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
   }
 
   /** Returns a probe that has the agent and parameters of another request. */

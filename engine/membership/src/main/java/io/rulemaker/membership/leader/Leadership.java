@@ -14,6 +14,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
@@ -21,7 +22,6 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.LeaderWork;
@@ -106,7 +106,7 @@ public record Leadership(
     start.acknowledgedReports().forEach(context.publisher()::acknowledge);
     List<Event> events = new ArrayList<>();
     events.add(start.membership(term().quorate()));
-    events.addAll(context.promises().restore());
+    events.addAll(context.promises().refresh());
     start.reports().forEach((node, open) -> events.addAll(reports.unprocessedEvents(node, open)));
     start.leavingFollowers().forEach(node -> events.add(new Event.ShutdownRequested(node)));
     return events;
@@ -151,8 +151,7 @@ public record Leadership(
       switch ((LeaderWork.Update) work) {
         case STATUS -> loop.publish();
         case REPLICATION -> loop.advanceReplication();
-        case REGISTRY -> loop.membership().updateRegistry();
-        case HOUSEKEEPING -> replication.requestHousekeeping();
+        case WATCHDOGS -> loop.updatePromises();
         case LOSS_DETECTION -> applyLossDetection();
       }
     }
@@ -208,20 +207,24 @@ public record Leadership(
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
     blockedChanges.check();
+    loop.commitIfStored(); // The wait for a disk that does not respond may have ended.
+    if (!term().guard().isLeaseInDoubt() && !term().guard().isDeciding()) {
+      loop.updatePromises();
+    }
+    if (context.control().isIdle()) {
+      context.registry().checkAgreement();
+    }
     loop.membership().advance();
     loop.membership().updateRegistry();
   }
 
   private void broadcastHeartbeat() {
-    WatchdogPromises promises = context.promises();
+
     partition.dropUnresponsive();
-    promises.releaseIfUnused();
+    context.promises().applySettings();
     executors.inviteExecutors();
     term().broadcastHeartbeat();
-    promises.recordOwn().ifPresent(loop::submitPromise);
-    for (String node : promises.extendToLossDetection()) {
-      promises.extendInStatus(node).ifPresent(loop::submitPromise);
-    }
+
     term().snapshots().probeAll(term().followers().others());
     replication.progress().resend();
     LocalNode self = member().self();
@@ -254,6 +257,7 @@ public record Leadership(
     UnconfirmedChange.copy(committed, root);
     Members.copy(committed, root);
     Voters.copy(committed, root);
+    root.set(NodeRecords.ATTRIBUTE, committed.get(NodeRecords.ATTRIBUTE));
     root.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
     Element configuration = context.control().sharedConfiguration();
     return () -> {

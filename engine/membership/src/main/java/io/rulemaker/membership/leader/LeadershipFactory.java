@@ -21,13 +21,13 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
     // The control loop and the components that it drives.
     Replication replication = new Replication(leader);
     MemberChanges memberChanges = new MemberChanges(leader, replication);
-    ActionDispatcher dispatcher = new ActionDispatcher(leader, replication);
+    ActionDispatcher dispatcher = new ActionDispatcher(leader);
     Acknowledgements acknowledgements = new Acknowledgements(leader);
     ControlLoop loop =
         new ControlLoop(leader, dispatcher, replication, memberChanges, acknowledgements);
 
     // The components that submit events to the control loop.
-    Partition partition = new Partition(leader, replication, dispatcher, loop, reelection);
+    Partition partition = new Partition(leader, replication, loop, reelection);
     FencingHandler fencing = new FencingHandler(leader, dispatcher, loop, partition);
     ReportHandler reports = new ReportHandler(leader, loop, acknowledgements, fencing);
     Dampening dampening = new Dampening(leader, loop);

@@ -2,14 +2,13 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.Hold;
+import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.leader.replication.VoterChanges;
@@ -18,16 +17,16 @@ import io.rulemaker.membership.lease.Term;
 import java.util.List;
 
 /**
- * Keeps the voters, the member list and the list of possibly active nodes up to date, and releases
- * the actions and the leaving nodes that wait for them.
+ * Keeps the voters, the member list and the node records up to date, and releases the actions and
+ * the leaving nodes that wait for them.
  */
 final class MembershipUpdater {
   private final LocalNode self;
   private final Outbox out;
-  private final Holdings localHoldings;
+  private final LocalActions localActions;
   private final Term term;
   private final NodeRegistry registry;
-  private final WatchdogPromises promises;
+
   private final FencingCoordinator fencings;
   private final ActionDispatcher dispatcher;
   private final Replication replication;
@@ -41,10 +40,10 @@ final class MembershipUpdater {
       MemberChanges memberChanges) {
     this.self = leader.member().self();
     this.out = leader.member().out();
-    this.localHoldings = leader.member().localActions().holdings();
+    this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.registry = leader.registry();
-    this.promises = leader.promises();
+
     this.fencings = leader.fencings();
     this.dispatcher = dispatcher;
     this.replication = replication;
@@ -67,7 +66,7 @@ final class MembershipUpdater {
     }
     for (Effect.LetLeave permission : registry.leaveRequests().drainPermissions()) {
       if (permission.node().equals(self.name())) {
-        handleLeaveRequest(self.name(), self.instance(), localHoldings.all());
+        handleLeaveRequest(self.name(), self.instance(), localActions.announceLeave());
       } else {
         out.send(permission.node(), permission);
       }
@@ -76,24 +75,24 @@ final class MembershipUpdater {
 
   /** Handles a follower's request to leave, which it repeats until it gets a response. */
   void handleLeaveRequest(String node, String instance, List<Hold> holds) {
-    if (term.followers().has(node, instance)) {
+    if (term.followers().has(node, instance) && !registry.leaveRequests().has(node)) {
       registry.recordLeft(node, holds);
+      registry.leaveRequests().add(node);
       term.whenLeaseValid(LeaderWork.Update.STATUS);
-      promises.withdrawIfLeftRunning(node);
-      updateRegistry();
     }
+    updateRegistry();
   }
 
   /**
-   * Updates the CIB's list of possibly active nodes, and releases the actions and leave requests
-   * that were waiting for it.
+   * Starts a commit of any changed records, and releases the actions and leave requests that were
+   * waiting for it.
    */
   void updateRegistry() {
     if (term.hasConfirmedQuorum()) {
       replication.writeRecords();
     }
-    registry.announceMigrationTargets();
-    dispatcher.releaseRegistered();
+
+    dispatcher.releaseDeferred();
     registry
         .leaveRequests()
         .releaseUnlisted(replication.isSoleWriter(), replication.idle(), this::isLeaveCommitted);
@@ -105,7 +104,7 @@ final class MembershipUpdater {
    * node to stop the resources that it leaves running.
    */
   boolean isLeaveCommitted(String node) {
-    return replication.isUnregistered(node) && !fencings.targets().contains(node);
+    return registry.isLeaveRecorded(node) && !fencings.targets().contains(node);
   }
 
   private void submit(Event event) {

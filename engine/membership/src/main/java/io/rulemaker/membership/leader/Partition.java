@@ -28,7 +28,7 @@ public final class Partition {
   private final Replication replication;
   private final FencingCoordinator fencings;
   private final NodeRegistry registry;
-  private final ActionDispatcher dispatcher;
+
   private final ControlLoop loop;
   private final Reelection reelection;
 
@@ -36,11 +36,8 @@ public final class Partition {
   private final boolean assumesMissingNodesDown;
 
   Partition(
-      LeaderContext leader,
-      Replication replication,
-      ActionDispatcher dispatcher,
-      ControlLoop loop,
-      Reelection reelection) {
+      LeaderContext leader, Replication replication, ControlLoop loop, Reelection reelection) {
+
     this.self = leader.member().self();
     this.view = leader.member().view();
     this.quorum = leader.member().quorum();
@@ -49,7 +46,7 @@ public final class Partition {
     this.replication = replication;
     this.fencings = leader.fencings();
     this.registry = leader.registry();
-    this.dispatcher = dispatcher;
+
     this.loop = loop;
     this.reelection = reelection;
     this.assumesMissingNodesDown = leader.start().assumesMissingNodesDown();
@@ -59,7 +56,7 @@ public final class Partition {
   void count() {
     if (term.count()) {
       fencings.quorumLost();
-      dispatcher.handleQuorumLoss();
+
       if (witnessCouldRestoreQuorum()) {
         // Start a re-election, which waits for the witness's vote without stopping resources.
         reelection.campaign();
@@ -155,7 +152,7 @@ public final class Partition {
     List<String> overdue = registry.awaited().overdue();
     for (String node : overdue) {
       if (assumesMissingNodesDown && term.quorate() && !view.executors().contains(node)) {
-        registry.recordDown(node);
+        registry.assumeDown(node);
       }
     }
     drop(overdue);
@@ -163,8 +160,8 @@ public final class Partition {
 
   void removeFenced(String node) {
     term.followers().remove(node);
-    registry.guard().recordLost(node);
-    registry.forget(node);
+    registry.recordLost(node);
+    registry.leaveRequests().forget(node);
     count();
   }
 
@@ -183,9 +180,12 @@ public final class Partition {
     List<String> left = new ArrayList<>(nodes);
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);
-    nodes.forEach(registry::forget);
-    lost.forEach(registry.guard()::recordLost);
+    nodes.forEach(registry.leaveRequests()::forget);
+    lost.forEach(registry::recordLost);
     count();
+    if (!term.quorate()) {
+      fencings.quorumLost(); // A minority may fence only its own nodes.
+    }
     List<Event> events = new ArrayList<>();
     events.add(new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));
     for (String node : nodes) {

@@ -1,5 +1,6 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.Event.OperationFinished;
@@ -68,12 +69,12 @@ public final class ReportHandler {
   List<Event> unprocessedEvents(String node, List<Report> reports) {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
-      if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
-        if (accept(node, report, events)
-            && (!(report.event() instanceof FencingFinished fencing)
-                || fencingResults.recordInheritedFencing(fencing, report.targetInstance()))) {
-          events.add(report.event());
-        }
+      if (report.number() > publisher.lastProcessedReport(node, report.instance())
+          && accept(node, report, events)) {
+        events.addAll(
+            report.event() instanceof FencingFinished fencing
+                ? fencingResults.inherit(fencing, report.targetInstance(), false)
+                : List.of(report.event()));
       }
     }
     return events;
@@ -133,8 +134,8 @@ public final class ReportHandler {
     }
     if (!events.isEmpty()) {
       loop.run(events);
-    } else if (!view.isMember(batch.get(0).node())) {
-      loop.publish(); // The quota may have added a note.
+    } else {
+      loop.execute(new Effects(List.of())); // A migration may have waited for a reservation.
     }
   }
 
@@ -152,8 +153,8 @@ public final class ReportHandler {
   }
 
   /**
-   * Acknowledges a report. Returns false if it comes from an executor and concerns another node or
-   * exceeds its quota.
+   * Acknowledges a report. Returns false if it confirms a reservation, or if it comes from an
+   * executor and concerns another node or exceeds its quota.
    */
   private boolean accept(String node, Report report, List<Event> batch) {
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
@@ -165,6 +166,7 @@ public final class ReportHandler {
       alerts.operation(report.event());
     }
     guard.recordReport(node, report);
-    return true;
+    return !(report.event() instanceof OperationFinished done)
+        || loop.reservations().handleResult(done);
   }
 }

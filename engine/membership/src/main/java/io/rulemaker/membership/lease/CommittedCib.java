@@ -1,17 +1,17 @@
 package io.rulemaker.membership.lease;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
+import java.util.stream.Stream;
 
 /** The newest configuration that a leader has committed or inherited. */
 public final class CommittedCib {
   private MemberDocument document;
-  private Set<String> activeNodes;
+  private NodeRecords nodes;
+  private NodeRecords proposedNodes;
 
   public CommittedCib(MemberDocument inherited) {
     set(inherited);
@@ -19,8 +19,8 @@ public final class CommittedCib {
 
   public void set(MemberDocument committed) {
     document = committed;
-    activeNodes =
-        Collections.unmodifiableSet(new HashSet<>(PossiblyActiveNodes.of(committed.cib())));
+    nodes = NodeRecords.of(committed.requireCib());
+    proposedNodes = nodes;
   }
 
   public MemberDocument document() {
@@ -44,8 +44,19 @@ public final class CommittedCib {
     return document.writtenIn() == term.number();
   }
 
-  /** Returns the nodes that the committed CIB lists as possibly running resources. */
-  public Set<String> activeNodes() {
-    return activeNodes;
+  public NodeRecords nodes() {
+    return nodes;
+  }
+
+  /** Records that a change is being replicated, which the next leader may or may not inherit. */
+  public void propose(Element cib) {
+    proposedNodes = NodeRecords.of(cib);
+  }
+
+  /**
+   * Returns the committed record of a node, and its record in any change that is being replicated.
+   */
+  public Stream<NodeRecord> recordsOf(String node) {
+    return Stream.of(nodes.get(node), proposedNodes.get(node));
   }
 }

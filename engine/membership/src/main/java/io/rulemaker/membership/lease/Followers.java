@@ -2,9 +2,7 @@ package io.rulemaker.membership.lease;
 
 import static java.util.Objects.requireNonNull;
 
-import io.rulemaker.controller.Effect;
 import io.rulemaker.membership.Invariant;
-import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.LocalNode;
@@ -38,6 +36,9 @@ public final class Followers {
 
     /** The send time of the follower's last response, on its own clock. */
     long respondedMs;
+
+    /** See {@link HeartbeatResponse#received}. */
+    long received;
 
     /** Whether the controller has been informed of this follower. */
     boolean introduced;
@@ -140,15 +141,13 @@ public final class Followers {
     if (follower != null && follower.instance.equals(response.instance())) {
       follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
       follower.respondedMs = Math.max(follower.respondedMs, response.respondedMs());
+      follower.received = response.received();
     }
   }
 
-  /** Wraps an operation for a member, with the deadline that a heartbeat would have now. */
-  public Dispatch dispatchTo(String node, Effect.PerformOperation action) {
-    Follower follower = members.get(node);
-    return follower == null
-        ? new Dispatch(action, null, Long.MIN_VALUE)
-        : new Dispatch(action, follower.instance, follower.respondedMs + 2 * self.leaseMs());
+  /** Returns whether a follower's current instance has received a configuration of this term. */
+  public boolean hasReceived(String node, long number) {
+    return node.equals(self.name()) || requireNonNull(find(node)).received >= number;
   }
 
   /** Returns when each other member last responded, in ms on its own clock, by service instance. */

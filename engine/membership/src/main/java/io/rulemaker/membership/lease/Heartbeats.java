@@ -10,16 +10,13 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
-import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.status.StatusReplica;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a leader's heartbeats, and vote requests to the members that are not its followers. */
@@ -32,7 +29,6 @@ public final class Heartbeats {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private final Watchdogs watchdog;
   private final StatusReplica replica;
   private final long term;
   private final Followers followers;
@@ -40,12 +36,6 @@ public final class Heartbeats {
   private final FencingCoordinator fencings;
   private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
   private final Map<String, Long> unregisteredSinceMs = new HashMap<>();
-
-  /** For each migration target, the time from which heartbeats list it, in ms. */
-  private final Map<String, Long> migrationTargetSinceMs = new TreeMap<>();
-
-  /** The migration targets that know that they are listed. */
-  private final Set<String> readyTargets = new HashSet<>();
 
   private long lastSentMs;
 
@@ -69,7 +59,7 @@ public final class Heartbeats {
     this.view = member.view();
     this.quorum = member.quorum();
     this.witness = member.witness();
-    this.watchdog = member.watchdog();
+
     this.replica = member.replica();
     this.term = term;
     this.followers = followers;
@@ -82,10 +72,7 @@ public final class Heartbeats {
   void broadcast(boolean quorate) {
     resumedMs = hasStalled() ? self.nowMs() : resumedMs;
     lastSentMs = self.nowMs();
-    Heartbeat heartbeat = create(quorate);
-    watchdog.recordMigrationTargets(heartbeat);
-    acknowledgeMigration(self.name(), lastSentMs);
-    send(heartbeat);
+    send(create(quorate));
     if (disk.promised() > term) {
       return; // Do not request votes for this term, because a re-election is in progress.
     }
@@ -144,7 +131,6 @@ public final class Heartbeats {
         committed.version(),
         replica.term() == term ? replica.number() : 0,
         fencings.targets(),
-        List.copyOf(migrationTargetSinceMs.keySet()),
         self.lossDetectionMs(),
         watchdogsReleased,
         followers.responseTimesMs());
@@ -159,32 +145,6 @@ public final class Heartbeats {
       watchdogsReleased = released;
       out.timer(Timers.HEARTBEAT, 0);
     }
-  }
-
-  /** Sets the nodes that heartbeats list as the targets of live migrations. */
-  public void announceMigrationTargets(List<String> nodes) {
-    migrationTargetSinceMs.keySet().retainAll(nodes);
-    readyTargets.retainAll(nodes);
-    for (String node : nodes) {
-      if (migrationTargetSinceMs.putIfAbsent(node, self.nowMs() + 1) == null
-          && watchdog.isReliedUpon()) {
-        out.timer(Timers.HEARTBEAT, 1);
-      }
-    }
-  }
-
-  /** Returns whether a member has answered a heartbeat that lists it as a migration target. */
-  public boolean isMigrationAcknowledgedBy(String node) {
-    return readyTargets.contains(node);
-  }
-
-  /**
-   * Records that a member considered itself a migration target after the heartbeat that was sent at
-   * the given time. Returns true if a migration may have been waiting for that.
-   */
-  public boolean acknowledgeMigration(String node, long sentMs) {
-    return sentMs >= migrationTargetSinceMs.getOrDefault(node, Long.MAX_VALUE)
-        && readyTargets.add(node);
   }
 
   /** Requests a member's vote now, unless the given service instance is already a follower. */

@@ -20,8 +20,8 @@ public sealed interface LeaderWork {
   /** Continues the step that requested a decision. The plan is null if the decision has failed. */
   record ApplyDecision(@Nullable TransitionPlan plan) implements LeaderWork {}
 
-  /** Sends an action that has passed the registration barrier, if it is still needed. */
-  record SendAction(Effect.PerformOperation action) implements LeaderWork {}
+  /** Checks a deferred action again, and sends it if it is still needed. */
+  record SendAction(Effect action) implements LeaderWork {}
 
   /** Processes any number of operation results, or one other report. */
   record ProcessReports(List<Received> batch) implements LeaderWork {
@@ -42,8 +42,7 @@ public sealed interface LeaderWork {
   enum Update implements LeaderWork {
     STATUS,
     REPLICATION,
-    REGISTRY,
-    HOUSEKEEPING,
+    WATCHDOGS,
     LOSS_DETECTION
   }
 }

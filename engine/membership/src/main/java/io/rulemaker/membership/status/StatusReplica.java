@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Its elements are shared with messages, so they are replaced rather than modified.
  */
 public final class StatusReplica {
-  /** The root attribute of the status that lists the clean stops that no quorum has stored. */
+  /**
+   * The root attribute of the status that lists the instances whose clean stop is not committed.
+   */
   public static final String STOPS = "uncommitted-stops";
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.NodeRecords;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -23,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  * written, and the recovering flag. The configuration, if any, follows as XML.
  */
 public final class DocumentFile {
-  private static final FormatVersion FORMAT = new FormatVersion("stored configuration", 1);
+  private static final FormatVersion FORMAT = new FormatVersion("stored configuration", 2);
   private static final String MAGIC = "rulemaker-document " + FORMAT.number() + " sha256 ";
+
+  /** The first line of release 0.3.0, whose node records {@link NodeRecords#of} converts. */
+  private static final String MAGIC_1 = "rulemaker-document 1 sha256 ";
+
   private static final Pattern ANY_FORMAT = Pattern.compile("rulemaker-document (\\d{1,9}) .*");
   private static final String RECOVERING = "recovering";
 
@@ -57,7 +62,7 @@ public final class DocumentFile {
   }
 
   private static byte[] withDigest(String body) {
-    String head = MAGIC + digest(body.getBytes(StandardCharsets.UTF_8)) + "\n";
+    String head = MAGIC + digest(MAGIC, body.getBytes(StandardCharsets.UTF_8)) + "\n";
     return (head + body).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -72,16 +77,18 @@ public final class DocumentFile {
     int headEnd = lineEnd(file);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
-    if (!head.startsWith(MAGIC)) {
-      // The digest does not cover the format version. Later formats must include the version in the
-      // digest, so that a content-only digest reveals a file whose version number is corrupt.
+    // Since version 2, the digest covers the version, so that a corrupt number is not taken for a
+    // later format.
+    String digest = digest(MAGIC, content);
+    String digest1 = digest("", content);
+    if (!head.startsWith(MAGIC) && !head.startsWith(MAGIC_1)) {
       Matcher other = ANY_FORMAT.matcher(head);
-      if (other.matches() && !head.endsWith(digest(content))) {
+      if (other.matches() && !head.endsWith(digest) && !head.endsWith(digest1)) {
         FORMAT.check(other.group(1));
       }
       throw new CorruptFileException("the file does not begin with '" + MAGIC.strip() + "'", null);
     }
-    if (!head.substring(MAGIC.length()).equals(digest(content))) {
+    if (!head.equals(MAGIC + digest) && !head.equals(MAGIC_1 + digest1)) {
       throw new CorruptFileException("checksum mismatch", null);
     }
     int lineEnd = lineEnd(content);
@@ -92,6 +99,9 @@ public final class DocumentFile {
           xml.length == 0 || xml[0] == '\n'
               ? null
               : CibReader.read(new ByteArrayInputStream(xml), "the stored configuration");
+      if (cib != null) {
+        NodeRecords.of(cib);
+      }
       boolean recovering = words.length > 4 && words[4].equals(RECOVERING);
       return new MemberDocument(
           Long.parseLong(words[1]), Long.parseLong(words[3]), cib, recovering);
@@ -109,9 +119,11 @@ public final class DocumentFile {
     throw new CorruptFileException("the file is truncated", null);
   }
 
-  private static String digest(byte[] content) {
+  private static String digest(String prefix, byte[] content) {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+      sha256.update(prefix.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(sha256.digest(content));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }

@@ -1,9 +1,10 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -14,7 +15,6 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,9 @@ record DisasterRecovery(
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
     Element cib = disk.cib().copy();
-    PossiblyActiveNodes.writeStopped(cib, List.of()); // They may have rejoined in a lost version.
+    NodeRecords nodes = NodeRecords.of(cib);
+    // A node that was down may have rejoined in a lost version.
+    nodes.with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten).writeTo(cib);
     disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
   }

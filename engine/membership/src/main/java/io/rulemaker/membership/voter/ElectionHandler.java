@@ -129,10 +129,16 @@ record ElectionHandler(
     candidacy.reset();
     List<String> asked = view.members();
     quorum.adopt(won.newestDocument());
+    if (view.isSelfFenced()) {
+      return; // This member exits at the end of the step.
+    }
     // Repeat the election if the new member list changes who should have voted: it adds a connected
-    // member that was not asked, or removes a member that voted.
+    // member that was not asked, or removes a member that voted. A fenced voter does not count.
     boolean valid =
-        asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
+        asked.containsAll(view.members())
+            && view.members().containsAll(won.votes().keySet())
+            && won.votes().entrySet().stream()
+                .noneMatch(each -> view.isFenced(each.getKey(), each.getValue().vote().instance()));
     if (!valid || quorum.wasSelfRemoved()) {
       state.endElection();
       if (!stepDown.stopIfRemoved()) {

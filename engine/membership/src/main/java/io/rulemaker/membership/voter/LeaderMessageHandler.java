@@ -93,7 +93,7 @@ final class LeaderMessageHandler {
     self.lease().use(heartbeat.lossDetection(), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
-    watchdog.recordMigrationTargets(heartbeat);
+
     long untilMs = abandonAtMs(previous, heartbeat);
     out.timer(Timers.LEADER_SILENT, untilMs - self.nowMs() + 1);
     if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {
@@ -108,7 +108,7 @@ final class LeaderMessageHandler {
             watchdog.promisedMs(),
             localPolicies.loaded().problem(),
             disk.isRecovering(),
-            watchdog.isMigrationTarget(),
+            receivedIn(heartbeat.term()),
             self.nowMs()));
     witness.poll();
     lagMonitor.compare(leader, heartbeat);
@@ -146,11 +146,23 @@ final class LeaderMessageHandler {
   /**
    * Returns whether this member may stop waiting for all members, and so have quorum without them.
    * With an older configuration, it would continue from that one. With {@code two_node}, it also
-   * needs the status of the term, which shows that the leader no longer considers it down.
+   * needs the status of the term, which shows that the leader no longer considers it down. It must
+   * also have every change that the leader believes it to have received.
    */
   private boolean isUpToDate(MemberMessage.Heartbeat heartbeat) {
     return disk.version().compareTo(heartbeat.version()) >= 0
-        && (replica.term() == heartbeat.term() || !quorum.counter().usesTwoNodeQuorum());
+        && (!quorum.counter().usesTwoNodeQuorum()
+            || (replica.term() == heartbeat.term()
+                && receivedIn(heartbeat.term()) >= 0
+                && heartbeat.respondedMs().containsKey(self.instance())));
+  }
+
+  /** Returns {@link MemberMessage.HeartbeatResponse#received}. */
+  private long receivedIn(long term) {
+    if (newestReplicate == null || newestReplicate.term() != term) {
+      return 0;
+    }
+    return newestReplicate.cib() == disk.latest().cib() ? newestReplicate.number() : -1;
   }
 
   /**
@@ -182,7 +194,7 @@ final class LeaderMessageHandler {
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       checkPolicies(sender, request);
     } else if (message instanceof Dispatch dispatch && dispatch.action().term() == term) {
-      perform(following, dispatch);
+      perform(dispatch);
     } else if (message instanceof Effect.FenceNode action && action.term() == term) {
       localActions.fence(action, null);
     } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
@@ -200,21 +212,13 @@ final class LeaderMessageHandler {
   /**
    * Performs an action only if this member has the status of its term. The next leader would
    * otherwise take this node's history from an earlier term, in which the action is not pending.
-   *
-   * <p>An idle member feeds its watchdog even while it is being fenced, so a delayed action must
-   * not activate a resource.
    */
-  private void perform(Follower following, Dispatch dispatch) {
+  private void perform(Dispatch dispatch) {
     Effect.PerformOperation action = dispatch.action();
-    boolean expired =
-        !self.instance().equals(dispatch.instance())
-            || self.nowMs() > Math.min(dispatch.validUntilMs(), following.leaseUntilMs());
-    boolean tooLate =
-        expired && action.request().type().isActivating() && watchdog.postponesResetWhileIdle();
-    if (replica.term() != action.term() || dispatch.instance() == null || tooLate) {
+    if (replica.term() != action.term()
+        || !self.instance().equals(dispatch.instance())
+        || (!departing && !localActions.perform(action))) {
       rejectAction(action);
-    } else if (!departing) {
-      localActions.perform(action);
     }
   }
 
@@ -234,7 +238,7 @@ final class LeaderMessageHandler {
   private void sendLeaveRequest(String leader, long term) {
     out.send(
         leader,
-        new MemberMessage.LeaveRequest(term, self.instance(), localActions.holdings().all()));
+        new MemberMessage.LeaveRequest(term, self.instance(), localActions.announceLeave()));
   }
 
   private void checkPolicies(String leader, CheckPolicies request) {

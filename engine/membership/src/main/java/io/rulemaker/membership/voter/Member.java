@@ -75,6 +75,7 @@ public final class Member implements Participant {
     self = member.self();
     out = member.out();
     terms = new TermFilter(out);
+    member.localActions().rule().readStandingFrom(this::standing);
     Candidacy candidacy = new Candidacy(member);
     stepDown = new StepDown(member, state, candidacy.timer());
     Campaigner campaigner = new Campaigner(member, state, candidacy);
@@ -96,7 +97,6 @@ public final class Member implements Participant {
             member.disk(),
             view,
             quorum,
-            member.replica(),
             member.requests(),
             state,
             clients,
@@ -200,7 +200,7 @@ public final class Member implements Participant {
         member.watchdog().mode(),
         standing(nowMs),
         countedOnUntilMs == Long.MIN_VALUE ? Long.MAX_VALUE : Math.max(0, nowMs - countedOnUntilMs),
-        member.watchdog().isMigrationTarget(),
+        member.localActions().holdings().isActivating(),
         lossDetection());
   }
 
@@ -337,6 +337,13 @@ public final class Member implements Participant {
   }
 
   private void completeWrite(long writeId, @Nullable String problem) {
+    if (problem == null
+        && member.disk().omitsConfiguration()
+        && member.quorum().counter().usesTwoNodeQuorum()) {
+      // The discarded configuration may be committed, so this member must not continue alone.
+      stepDown.resign("it cannot store the configuration");
+      member.quorum().counter().setAllMembersSeen(self.name(), false);
+    }
     for (Disk.Callback callback : member.disk().complete(writeId, problem)) {
       callback.done(problem);
       elections.handleCompletedWrite();

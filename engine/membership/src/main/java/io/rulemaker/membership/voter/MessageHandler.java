@@ -14,7 +14,6 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.Leadership;
-import io.rulemaker.membership.status.StatusReplica;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ record MessageHandler(
     Disk disk,
     MemberView view,
     Quorum quorum,
-    StatusReplica replica,
     ClientRequests requests,
     QuorumState state,
     ClientHandler clients,
@@ -82,7 +80,7 @@ record MessageHandler(
     } else if (message instanceof MemberMessage.Resign resignation) {
       role.handleResignation(sender, resignation);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
-      if (fenced.instance().equals(self.instance())) {
+      if (fenced.node().equals(self.name()) && fenced.instance().equals(self.instance())) {
         stepDown.stop(MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof MemberMessage.ForwardResponse response) {
@@ -107,12 +105,8 @@ record MessageHandler(
    */
   private boolean rejectsFenced(String sender, Message message) {
     String claimedInstance = instanceIn(message);
-    boolean fromLeaderOrCandidate =
-        message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.VoteRequest;
-    String instance = fromLeaderOrCandidate ? view.instanceOf(sender) : claimedInstance;
-    if (instance == null
-        || replica.fencings().stream()
-            .noneMatch(past -> past.target().equals(sender) && instance.equals(past.instance()))) {
+    String instance = claimedInstance == null ? view.instanceOf(sender) : claimedInstance;
+    if (instance == null || !view.isFenced(sender, instance)) {
       return false;
     }
     out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));

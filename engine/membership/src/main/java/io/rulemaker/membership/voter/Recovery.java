@@ -55,6 +55,7 @@ final class Recovery {
       out.sendAll(view.others(), new MemberMessage.Recovering(self.instance(), disk.version()));
       out.timer(Timers.RECOVERY, self.leaseMs());
       witness.poll();
+      disk.retryTerm(problem -> campaigner.seekLeader());
       bootstrapIfAllDisksEmpty();
     }
   }

@@ -78,10 +78,10 @@ final class Role {
     state.ifLeading(leader -> leader.term().checkLease());
   }
 
-  /** Lets a leader exit once it is fenced or has finished leaving. */
+  /** Lets this member exit once it is fenced, and a leader once it has finished leaving. */
   void finishStep() {
     Leadership leader = state.leadership();
-    if (leader != null && leader.fencings().isSelfFenced()) {
+    if (view.isSelfFenced() && !stepDown.isStopped()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
       stepDown.stopGracefully(leader.isLeaveCommitted(), "");

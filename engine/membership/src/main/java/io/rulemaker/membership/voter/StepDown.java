@@ -9,7 +9,6 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
-import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.election.ElectionTimer;
 
 /** Ends this member's leadership, or shuts the member down. */
@@ -18,7 +17,7 @@ final class StepDown {
   private final Outbox out;
   private final Quorum quorum;
   private final LocalActions localActions;
-  private final Watchdogs watchdog;
+
   private final ClientRequests requests;
   private final QuorumState state;
   private final ElectionTimer timer;
@@ -29,7 +28,7 @@ final class StepDown {
     this.out = member.out();
     this.quorum = member.quorum();
     this.localActions = member.localActions();
-    this.watchdog = member.watchdog();
+
     this.requests = member.requests();
     this.state = state;
     this.timer = timer;
@@ -78,7 +77,7 @@ final class StepDown {
    */
   void stopGracefully(boolean committed, String circumstance) {
     Holdings holdings = localActions.holdings();
-    boolean released = committed || (holdings.all().isEmpty() && !watchdog.isMigrationTarget());
+    boolean released = committed || holdings.all().isEmpty();
     stop(MemberOutput.Leave.graceful(released, holdings.describeShutdown() + circumstance));
   }
 

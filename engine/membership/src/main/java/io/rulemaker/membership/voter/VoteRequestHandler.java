@@ -153,13 +153,30 @@ final class VoteRequestHandler {
     disk.vote(
         request.term(),
         problem -> {
-          if (problem != null) {
+          if (problem != null && !followWithoutVote(candidate, request.term())) {
             reject(candidate, request, null, problem);
           } else if (disk.promised() == request.term()) {
             out.send(candidate, response(request.term()));
             out.timer(Timers.ELECTION, timer.voteTimeoutMs());
           }
         });
+  }
+
+  /** A leader that has a quorum already needs no vote, but must control this member's resources. */
+  private boolean followWithoutVote(String leader, long term) {
+    Heartbeat last = heartbeats.get(leader);
+    boolean follows =
+        last != null
+            && last.term() == term
+            && last.quorate()
+            && leader.equals(state.current().votedFor())
+            && !disk.isBusy()
+            && term >= disk.promised();
+    if (follows) {
+      disk.acceptWithoutVote(term);
+      out.timer(Timers.RECOVERY, self.leaseMs());
+    }
+    return follows;
   }
 
   private void reject(

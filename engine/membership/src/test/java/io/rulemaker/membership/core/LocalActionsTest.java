@@ -18,20 +18,19 @@ class LocalActionsTest {
   @Test
   void performsDuplicateActionOnlyOnce() {
     Outbox out = new Outbox();
-    LocalActions actions = new LocalActions(out, null, new StatusReplica());
+    LocalActions actions = new LocalActions(out, null, new StatusReplica(), null);
     AgentId agent = AgentId.parse("ocf:heartbeat:Dummy");
     OperationRequest request =
-        new OperationRequest("web", agent, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0);
-    PerformOperation start =
+        new OperationRequest("web", agent, "stop", 0, "n1", Map.of(), Map.of(), 20_000, 0);
+    PerformOperation stop =
         new PerformOperation(new TransitionKey(1, 1, 0, "test"), 1, "n1", request);
 
-    actions.perform(start);
-    actions.perform(start);
-    actions.finish(
-        new Event.OperationFinished(start.key(), "n1", request, OperationResult.done(0)));
-    actions.perform(start);
+    actions.perform(stop);
+    actions.perform(stop);
+    actions.finish(new Event.OperationFinished(stop.key(), "n1", request, OperationResult.done(0)));
+    actions.perform(stop);
 
-    assertEquals(List.of(new MemberOutput.Perform(start)), out.take());
+    assertEquals(List.of(new MemberOutput.Perform(stop)), out.take());
     assertEquals(List.of(), actions.pendingKeys());
   }
 }

@@ -30,7 +30,7 @@ class LeaseGuardTest {
     guard.begin(
         work -> {
           performed.add(work);
-          if (work == Update.HOUSEKEEPING) {
+          if (work == Update.WATCHDOGS) {
             guard.beginDecision();
           }
         });
@@ -40,12 +40,12 @@ class LeaseGuardTest {
   void defersWorkWhileSuspended() {
     guard.runOrDefer(Update.STATUS);
     guard.handle(Trigger.SUSPEND);
-    guard.runOrDefer(Update.REGISTRY);
+    guard.runOrDefer(Update.REPLICATION);
     assertEquals(List.of(Update.STATUS), performed);
 
     guard.handle(Trigger.RESUME);
     assertTrue(guard.catchUp());
-    assertEquals(List.of(Update.STATUS, Update.REGISTRY), performed);
+    assertEquals(List.of(Update.STATUS, Update.REPLICATION), performed);
   }
 
   @Test
@@ -88,14 +88,13 @@ class LeaseGuardTest {
   @Test
   void pausesDecisionsForWorkThatWasDeferredTwice() {
     guard.beginDecision();
-    guard.runOrDefer(Update.HOUSEKEEPING);
+    guard.runOrDefer(Update.WATCHDOGS);
     guard.runOrDefer(Update.STATUS);
 
     completeDecision();
     completeDecision();
     LeaderWork apply = new ApplyDecision(null);
-    assertEquals(
-        List.of(apply, Update.HOUSEKEEPING, apply, PAUSE, Update.STATUS, RESUME), performed);
+    assertEquals(List.of(apply, Update.WATCHDOGS, apply, PAUSE, Update.STATUS, RESUME), performed);
   }
 
   private void completeDecision() {

@@ -7,6 +7,7 @@ import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -198,13 +200,12 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     part.set("update-reason", null).set("update-subject", null);
     List<Element> resources =
         part.child("configuration").child("resources").descendants("primitive");
-    for (String attribute : List.of(Holder.REPORTED, Holder.COMMITTED)) {
-      Set<Holder> holders = Holder.read(part, attribute);
-      holders.removeIf(
-          holder ->
-              holder.resource() != null
-                  && resources.stream().noneMatch(each -> holder.mayHold(each.get("id", ""))));
-      Holder.write(part, attribute, holders);
-    }
+    Set<Holder> holders = Holder.read(part, Holder.REPORTED);
+    holders.removeIf(
+        holder ->
+            holder.resource() != null
+                && resources.stream().noneMatch(each -> holder.mayHold(each.get("id", ""))));
+    Holder.write(part, Holder.REPORTED, holders);
+    new NodeRecords(Map.of()).writeTo(part);
   }
 }

@@ -12,6 +12,7 @@ import io.rulemaker.controller.alert.AlertReader;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.sbd.SbdDevice;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -104,9 +105,9 @@ public final class CurrentConfiguration {
     return Voters.of(cib, Set.of()).includesWitness();
   }
 
-  /** Returns the {@link Holder#COMMITTED} holders; empty if no configuration is stored. */
+  /** Returns the resources that nodes left running; empty if no configuration is stored. */
   public synchronized Set<Holder> holders() {
-    return cib == null ? Set.of() : Holder.read(cib, Holder.COMMITTED);
+    return cib == null ? Set.of() : NodeRecords.of(cib).leftRunning();
   }
 
   /** Returns the CIB's record of disabled policies. */

@@ -54,6 +54,7 @@ public final class NodeWatchdog {
 
   private volatile boolean released;
   private long reportedMs;
+  private long promisedMs;
 
   /**
    * Prepares the device, if the stored configuration or node.yaml enables it, without arming it.
@@ -224,7 +225,10 @@ public final class NodeWatchdog {
       } else if (feeder.appliedTimeoutMs().isEmpty()) {
         LOG.info("The watchdog is disarmed");
       }
-      loop.step(new MemberInput.WatchdogArmed(confirmedTimeoutMs));
+    }
+    if (feeder.promisedTimeoutMs() != promisedMs) {
+      promisedMs = feeder.promisedTimeoutMs();
+      loop.step(new MemberInput.WatchdogArmed(promisedMs));
     }
   }
 

@@ -2,11 +2,15 @@ package io.rulemaker.node.safety;
 
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.Incarnation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -43,10 +47,27 @@ public record RestartGuard(Path marker) implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the ID of this run of the service. It continues the {@link Incarnation} of the previous
+   * run if that has left resources behind, so that the members recognize it if it was fenced.
+   *
+   * @param started the resources that earlier processes have left
+   */
+  public String nextInstance(List<HeldResource> started) throws IOException {
+    Path last = Files.exists(marker) ? marker : stoppedMarker();
+    String unique = UUID.randomUUID().toString();
+    String previous = Files.exists(last) ? Files.readString(last).strip() : "";
+    return previous.isEmpty() ? unique : Incarnation.nextInstance(unique, previous, started);
+  }
+
   /** Records that the service is running, and returns false if its previous run has failed. */
-  public boolean mark() throws CommandFailure {
+  public boolean mark(String instance) throws CommandFailure {
     try {
-      return marker.toFile().createNewFile();
+      boolean wasClean = !Files.exists(marker);
+      // Replace the marker atomically, because the next instance must find its predecessor.
+      Files.move(
+          Files.writeString(stoppedMarker(), instance), marker, StandardCopyOption.ATOMIC_MOVE);
+      return wasClean;
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.TEMPORARY, "Cannot create " + marker + ": " + e, e);
     }
@@ -55,6 +76,12 @@ public record RestartGuard(Path marker) implements AutoCloseable {
   /** Records that the service has shut down gracefully. */
   @Override
   public void close() throws IOException {
-    Files.deleteIfExists(marker);
+    if (Files.exists(marker)) {
+      Files.move(marker, stoppedMarker(), StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private Path stoppedMarker() {
+    return marker.resolveSibling(marker.getFileName() + ".stopped");
   }
 }

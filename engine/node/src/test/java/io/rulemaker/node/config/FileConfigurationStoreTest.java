@@ -10,6 +10,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.fixtures.GoldenFile;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,12 +175,25 @@ class FileConfigurationStoreTest {
   }
 
   @Test
+  void loadsFileOfTheFirstRelease() throws Exception {
+    store().store(document(129, 1));
+    Files.write(
+        newest(), Files.readAllBytes(Path.of("src/test/resources/formats/cib-version-1.xml")));
+
+    NodeRecords nodes = NodeRecords.of(store().load().orElseThrow().cib());
+
+    assertEquals(List.of(), warnings);
+    assertEquals(Set.of("n1"), nodes.names(NodeRecord.State.MAY_RUN));
+    assertEquals(Set.of("n2"), nodes.names(NodeRecord.State.DOWN));
+  }
+
+  @Test
   void doesNotFallBackFromFileOfUnknownVersion() throws Exception {
     store().store(document(64, 1));
     store().store(document(64, 2));
-    Files.writeString(newest(), "rulemaker-document 2 anything\n");
+    Files.writeString(newest(), "rulemaker-document 3 anything\n");
     String message = assertThrows(StoreException.class, () -> store().load()).getMessage();
-    assertTrue(message.contains("unsupported stored configuration format 2: expected 1"), message);
+    assertTrue(message.contains("unsupported stored configuration format 3: expected 2"), message);
   }
 
   @Test

@@ -45,7 +45,6 @@ class MemberLoopTest {
         new ConfigurationVersion(0, 64, 1, 0),
         7,
         List.of(),
-        List.of(),
         1_000,
         /* watchdogsReleased= */ true,
         Map.of());

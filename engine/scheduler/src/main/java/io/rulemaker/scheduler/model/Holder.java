@@ -28,12 +28,6 @@ public record Holder(String node, Contact contact, String resource, boolean prom
    */
   public static final String REPORTED = "possible-holders";
 
-  /**
-   * The attribute of the committed CIB with the holders that no node would report to a new leader:
-   * nodes that have shut down, and the targets of live migrations.
-   */
-  public static final String COMMITTED = "committed-holders";
-
   /** The exit reason of a doubtful instance's stop that failed like its probe. */
   public static final String CANNOT_STOP = "the agent can neither check nor stop the resource";
 
@@ -138,7 +132,7 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   /** Returns the holders in an attribute of a CIB's root. Malformed entries are ignored. */
   public static Set<Holder> read(Element cib, String attribute) {
     return Arrays.stream(cib.get(attribute, "").split(" "))
-        .flatMap(Holder::parse)
+        .flatMap(Holder::parseIfValid)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -149,7 +143,7 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   }
 
   /** Returns {@code NODE/CONTACT/RESOURCE/ROLE}, with percent-encoded names. */
-  private String encode() {
+  public String encode() {
     return String.join(
         "/",
         escape(node),
@@ -159,24 +153,37 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   }
 
   private static String escape(String name) {
-    return PercentEncoding.encode(name, "/ ");
+    return PercentEncoding.encode(name, "/, ");
   }
 
-  private static Stream<Holder> parse(String entry) {
+  /**
+   * Reverses {@link #encode}.
+   *
+   * @throws IllegalArgumentException if the entry is malformed
+   */
+  public static Holder parse(String entry) {
     List<String> parts = List.of(entry.split("/"));
-    if (parts.size() != 4) {
-      return Stream.empty();
+    if (parts.size() != 4 || !parts.get(3).matches("promoted|started")) {
+      throw new IllegalArgumentException("expected NODE/CONTACT/RESOURCE/ROLE");
     }
+    return new Holder(
+        PercentEncoding.decode(parts.get(0)),
+        Contact.valueOf(parts.get(1).toUpperCase(Locale.ROOT)),
+        parts.get(2).isEmpty() ? null : PercentEncoding.decode(parts.get(2)),
+        parts.get(3).equals("promoted"));
+  }
+
+  private static Stream<Holder> parseIfValid(String entry) {
     try {
-      return Stream.of(
-          new Holder(
-              PercentEncoding.decode(parts.get(0)),
-              Contact.valueOf(parts.get(1).toUpperCase(Locale.ROOT)),
-              parts.get(2).isEmpty() ? null : PercentEncoding.decode(parts.get(2)),
-              parts.get(3).equals("promoted")));
+      return entry.isEmpty() ? Stream.empty() : Stream.of(parse(entry));
     } catch (IllegalArgumentException e) {
       return Stream.empty(); // The CIB may come from a file that a user has edited.
     }
+  }
+
+  /** Returns whether this is an instance that the given node has left running. */
+  public boolean isLeftBy(String name) {
+    return contact == Contact.LEFT && node.equals(name) && resource != null;
   }
 
   @Override

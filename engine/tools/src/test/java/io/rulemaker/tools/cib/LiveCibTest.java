@@ -63,7 +63,7 @@ class LiveCibTest implements LiveCluster {
 
   @Test
   void queriedCibIsValidInputForOtherTools() throws IOException {
-    cluster.cib.set("nodes-up", "n1 n2").set("update-reason", "Loaded site.crm");
+    cluster.cib.set("node-records", "n1,MAY_RUN,i1,,").set("update-reason", "Loaded site.crm");
     cluster.cib.child("configuration").add(new Element("integrations")).add("integration", "mail");
 
     Files.writeString(directory.resolve("cib.xml"), run(0, "cibadmin", "-Q"));

@@ -58,9 +58,8 @@ public record LeaderContext(
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
-    publisher.publishStopsFrom(registry.stopped()::uncommittedStops);
-    WatchdogPromises promises =
-        new WatchdogPromises(member, term, committed, control, registry.guard());
+    publisher.publishStopsFrom(registry::uncommittedStops);
+    WatchdogPromises promises = new WatchdogPromises(member, term, committed, control, registry);
     return new LeaderContext(
         member, start, committed, fencings, term, policies, publisher, control, registry, promises);
   }

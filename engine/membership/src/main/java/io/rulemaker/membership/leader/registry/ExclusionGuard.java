@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
@@ -15,10 +16,8 @@ import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,16 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExclusionGuard {
   /** The nodes that are up or may be running resources. All other nodes are down. */
-  private final Map<String, NodeRecord> nodes = new TreeMap<>();
+  private final Map<String, Entry> nodes = new TreeMap<>();
 
   /** The nodes that are not admitted, so that a controller step need not visit the others. */
   private final Map<String, Contact> absent = new TreeMap<>();
-
-  /**
-   * The targets of live migrations. A target may run the resource before it receives an action of
-   * its own, so its holdings are incomplete until it reports a result for that resource.
-   */
-  private final Set<Holder> arrivals = new TreeSet<>();
 
   /** The instances that may be doubtful, so that a controller step need not visit the others. */
   private final Set<Holder> doubted = new TreeSet<>();
@@ -59,31 +52,11 @@ public final class ExclusionGuard {
    * @param instance the service instance that reported the holdings; null if none has
    * @param lastReport the number of the last report that the reported holdings included
    */
-  private record NodeRecord(
+  private record Entry(
       Contact contact, @Nullable String instance, long lastReport, Holdings holdings) {
-    NodeRecord(Contact contact, Collection<Hold> holds) {
+    Entry(Contact contact, Collection<Hold> holds) {
       this(contact, null, 0, new Holdings(holds));
     }
-  }
-
-  /** Creates the guard of a new term, given the {@link #holdersToCommit} of the previous one. */
-  public ExclusionGuard(Collection<Holder> committed) {
-    for (Holder each : committed) {
-      if (each.contact() == Contact.LEFT) {
-        if (!nodes.containsKey(each.node())) {
-          put(each.node(), new NodeRecord(Contact.LEFT, List.of()));
-        }
-        recordOf(each.node()).holdings().add(Hold.possible(each.resource(), null, each.promoted()));
-      } else {
-        arrivals.add(each);
-      }
-    }
-  }
-
-  /** Records a node that was up in an earlier term, and may be running anything. */
-  public void recordUnknown(String node) {
-    NodeRecord known = nodes.get(node);
-    put(node, new NodeRecord(Contact.LOST, known == null ? List.of() : known.holdings().all()));
   }
 
   /**
@@ -92,63 +65,41 @@ public final class ExclusionGuard {
    * @param holds the node's own holdings, which include its reports up to {@code lastReport}
    */
   public void admit(String node, String instance, long lastReport, List<Hold> holds) {
-    NodeRecord known = nodes.get(node);
+    Entry known = nodes.get(node);
     if (known != null && instance.equals(known.instance())) {
       // The leader's copy also has the actions that the node has not received yet.
       setContact(node, Contact.ADMITTED);
     } else {
-      put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
-      holds.stream()
-          .filter(hold -> hold.migrationTarget() != null && !hold.migrationTarget().equals(node))
-          .forEach(hold -> arrivals.add(Holder.connected(hold.migrationTarget(), hold.resource())));
-      arrivals.removeIf(this::isMigrationOver);
+      put(node, new Entry(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
     }
     holds(node).forEach(hold -> doubted.add(Holder.connected(node, hold.resource())));
   }
 
-  /** Returns whether a node reports that it runs the resource and is not migrating it. */
-  private boolean isMigrationOver(Holder arrival) {
-    return nodes.values().stream()
-        .map(known -> known.holdings().of(InstanceIds.stripInstanceNumber(arrival.resource())))
-        .anyMatch(
-            holds ->
-                holds.stream()
-                        .anyMatch(
-                            hold ->
-                                hold.state() == Hold.State.CONFIRMED
-                                    && hold.resource().equals(arrival.resource()))
-                    && holds.stream().allMatch(hold -> hold.migrationTarget() == null));
-  }
-
-  /** Records that an admitted or awaited node is unreachable. */
+  /** Records that a node is unreachable, and may be running anything. */
   public void recordLost(String node) {
-    if (contact(node) != Contact.LEFT) {
-      setContact(node, Contact.LOST);
-    }
+    nodes.putIfAbsent(node, new Entry(Contact.LOST, List.of()));
+    setContact(node, Contact.LOST);
   }
 
   /** Records that a node accepts no more actions, and leaves the given resources running. */
-  public void recordLeft(String node, List<Hold> holds) {
-    List<Hold> left = withArrivals(node, holds);
+  public void recordLeft(String node, List<Hold> left) {
+
     release(node);
     if (!left.isEmpty()) {
-      put(node, new NodeRecord(Contact.LEFT, left));
+      put(node, new Entry(Contact.LEFT, left));
     }
   }
 
   /** Records that a node is confirmed down. */
   public void release(String node) {
     nodes.remove(node);
-    arrivals.removeIf(arrival -> arrival.node().equals(node));
+
     absent.remove(node);
   }
 
-  /** Releases an instance that a node left running, or that may have migrated to it. */
+  /** Releases one instance on a node that is not down. */
   public void release(String node, String instance) {
-    arrivals.remove(Holder.connected(node, instance));
-    if (contact(node) == Contact.LEFT) {
-      recordLeft(node, holds(node).stream().filter(h -> !h.resource().equals(instance)).toList());
-    }
+    entryOf(node).holdings().remove(instance);
   }
 
   /** Records that a lost executor is expected to register. */
@@ -156,18 +107,18 @@ public final class ExclusionGuard {
     setContact(node, Contact.AWAITED);
   }
 
-  private NodeRecord recordOf(String node) {
+  private Entry entryOf(String node) {
     return requireNonNull(nodes.get(node), node);
   }
 
   private void setContact(String node, Contact contact) {
-    NodeRecord old = nodes.get(node);
+    Entry old = nodes.get(node);
     if (old != null) {
-      put(node, new NodeRecord(contact, old.instance(), old.lastReport(), old.holdings()));
+      put(node, new Entry(contact, old.instance(), old.lastReport(), old.holdings()));
     }
   }
 
-  private void put(String node, NodeRecord known) {
+  private void put(String node, Entry known) {
     nodes.put(node, known);
     restartable.clear();
     absent.compute(
@@ -183,14 +134,13 @@ public final class ExclusionGuard {
           && requireNonNull(holdOf(holder)).migrationTarget() == null) {
         restartable.put(holder, true);
       }
-      recordOf(node).holdings().begin(action);
-      arrivalOf(action.request()).ifPresent(arrivals::add);
+      entryOf(node).holdings().begin(action);
     }
   }
 
   /** Records a node's next report. */
   public void recordReport(String node, Report report) {
-    NodeRecord known = nodes.get(node);
+    Entry known = nodes.get(node);
     if (known != null
         && report.instance().equals(known.instance())
         && report.number() > known.lastReport()
@@ -204,32 +154,30 @@ public final class ExclusionGuard {
             (holder, old) -> done.request().meta().containsKey("clone_max"));
       }
       doubted.add(Holder.connected(node, done.request().resource()));
-      if (Holdings.determinesState(done)) {
-        arrivals.remove(Holder.connected(node, done.request().resource()));
-      }
-      // A probe of the target may have run before the resource arrived.
-      if (Holdings.hasRun(done.result())) {
-        arrivalOf(done.request()).ifPresent(arrivals::add);
-      }
     }
   }
 
-  /** Returns the target of a {@code migrate_to} request; empty for any other request. */
-  public static Optional<Holder> arrivalOf(OperationRequest request) {
-    return Optional.ofNullable(request.meta().get("migrate_target"))
-        .filter(target -> request.is(Task.MIGRATE_TO) && Holdings.concernsService(request))
-        .filter(target -> !target.equals(request.node()))
-        .map(target -> Holder.connected(target, request.resource()));
+  /**
+   * Reserves an instance that an admitted node does not hold, and returns whether it is reserved.
+   */
+  public boolean reserve(Holder target, @Nullable AgentId agent) {
+    if (contact(target.node()) == Contact.ADMITTED && !isHeld(target)) {
+      entryOf(target.node()).holdings().add(Hold.reserved(target.resource(), agent));
+    }
+    return hasState(target, Hold.State.RESERVED);
   }
 
-  /** Returns the instances that another node may have migrated to a node. */
-  Set<Holder> arrivals() {
-    return Collections.unmodifiableSet(arrivals);
-  }
-
-  /** Returns whether another node may have migrated an instance to a node. */
-  public boolean isArriving(String node, String resource) {
-    return arrivals.contains(Holder.connected(node, resource));
+  /** Returns whether a {@code migrate_to} may still be running whose target is the given one. */
+  public boolean mayStillArrive(Holder target, boolean needsFencing) {
+    String id = InstanceIds.stripInstanceNumber(target.resource());
+    return hasState(target, Hold.State.RESERVED)
+        && nodes.values().stream()
+            .filter(source -> needsFencing || source.contact() != Contact.LOST)
+            .anyMatch(
+                source ->
+                    (source.instance() == null && source.contact() != Contact.LEFT)
+                        || source.holdings().of(id).stream()
+                            .anyMatch(hold -> hold.isMigratingTo(target.node())));
   }
 
   /**
@@ -279,16 +227,16 @@ public final class ExclusionGuard {
       Predicate<String> mayHold =
           name ->
               !holds(name, id).isEmpty()
-                  || (cloned && contact(name) == Contact.LOST && recordOf(name).instance() == null);
+                  || (cloned && contact(name) == Contact.LOST && entryOf(name).instance() == null);
       return mayHold.test(lost)
           && nodes.keySet().stream().filter(mayHold).count() >= limit(request, "clone_max");
     }
     // An executor follows only a leader with quorum, so what it reported in this term is complete.
-    return held || recordOf(lost).instance() == null || !excluded.test(lost);
+    return held || entryOf(lost).instance() == null || !excluded.test(lost);
   }
 
   /** Returns whether a request starts an instance on the node on which it was just stopped. */
-  public boolean isRestart(String node, OperationRequest request) {
+  private boolean isRestart(String node, OperationRequest request) {
     return request.is(Task.START)
         && restartable.containsKey(Holder.connected(node, request.resource()));
   }
@@ -334,7 +282,7 @@ public final class ExclusionGuard {
 
   /** Returns the relation of a node to this leader; null if the node is down. */
   public @Nullable Contact contact(String node) {
-    return nodes.containsKey(node) ? recordOf(node).contact() : null;
+    return nodes.containsKey(node) ? entryOf(node).contact() : null;
   }
 
   /** Returns the nodes that have the given relation to this leader. */
@@ -345,23 +293,11 @@ public final class ExclusionGuard {
 
   /** Returns the known holds of a node. */
   public List<Hold> holds(String node) {
-    return nodes.containsKey(node)
-        ? withArrivals(node, recordOf(node).holdings().all())
-        : List.of();
+    return nodes.containsKey(node) ? entryOf(node).holdings().all() : List.of();
   }
 
   private List<Hold> holds(String node, String primitive) {
-    return withArrivals(node, recordOf(node).holdings().of(primitive)).stream()
-        .filter(hold -> InstanceIds.stripInstanceNumber(hold.resource()).equals(primitive))
-        .toList();
-  }
-
-  private List<Hold> withArrivals(String node, List<Hold> holds) {
-    List<Hold> all = new ArrayList<>(holds);
-    arrivals.stream()
-        .filter(arrival -> arrival.node().equals(node))
-        .forEach(arrival -> all.add(Hold.possible(arrival.resource(), null, false)));
-    return all;
+    return entryOf(node).holdings().of(primitive);
   }
 
   /** Returns whether a node still has the given relation to this leader, and holds the instance. */
@@ -391,16 +327,10 @@ public final class ExclusionGuard {
         .toList();
   }
 
-  /** Returns the holders that the next leader could not learn of from the nodes themselves. */
-  public Set<Holder> holdersToCommit() {
-    Set<Holder> holders = leftRunning();
-    arrivals.stream().filter(arrival -> nodes.containsKey(arrival.node())).forEach(holders::add);
-    return holders;
-  }
-
   /** Returns the holders that no probe can release: doubtful ones, and those that have left. */
   public Set<Holder> unverifiable() {
-    Set<Holder> holders = leftRunning();
+    Set<Holder> holders = new TreeSet<>();
+    nodes(Contact.LEFT).forEach(node -> holders.addAll(holdersOn(node)));
     doubted.removeIf(holder -> !hasState(holder, Hold.State.DOUBTFUL));
     for (Holder each : doubted) {
       holders.add(
@@ -421,13 +351,7 @@ public final class ExclusionGuard {
   /** Returns what the finished actions have left active on an admitted node; null if nothing. */
   public @Nullable Hold holdOf(Holder holder) {
     return contact(holder.node()) == Contact.ADMITTED
-        ? recordOf(holder.node()).holdings().get(holder.resource())
+        ? entryOf(holder.node()).holdings().get(holder.resource())
         : null;
-  }
-
-  private Set<Holder> leftRunning() {
-    Set<Holder> holders = new TreeSet<>();
-    nodes(Contact.LEFT).forEach(node -> holders.addAll(holdersOn(node)));
-    return holders;
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader.registry;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -12,7 +13,6 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.DiskHealth;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,8 +115,10 @@ public final class LeaveRequestTracker {
     return needed ? DiskHealth.refusal(bad) : null;
   }
 
-  void add(String node) {
-    if (nodes.add(node) && node.equals(self.name())) {
+  /** Records the first request of a node. */
+  public void add(String node) {
+    nodes.add(node);
+    if (node.equals(self.name())) {
       // The timer lets this node exit even if the updated node list cannot be persisted.
       out.timer(Timers.LEAVE_REQUEST, 2 * self.lossDetectionMs());
     }
@@ -151,12 +153,13 @@ public final class LeaveRequestTracker {
   public void releaseUnlisted(
       boolean soleWriter, boolean replicationIdle, Predicate<String> isCommitted) {
     boolean canWrite = term.quorate() && soleWriter;
-    boolean uncommitted = !Collections.disjoint(committed.activeNodes(), permitted);
+    boolean uncommitted =
+        permitted.stream().map(committed.nodes()::get).anyMatch(NodeRecord::mayRun);
     if (canWrite && uncommitted && !hasQuorumWithout(permitted)) {
       return; // The first to exit could prevent the commit for the others.
     }
     for (String node : List.copyOf(nodes)) {
-      if (canWrite && (!replicationIdle || committed.activeNodes().contains(node))) {
+      if (canWrite && (!replicationIdle || committed.nodes().get(node).mayRun())) {
         continue;
       }
       if (node.equals(self.name())) {

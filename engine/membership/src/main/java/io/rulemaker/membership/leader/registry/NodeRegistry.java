@@ -1,10 +1,14 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.Event.MembershipChanged;
-import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecord.State;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -13,19 +17,22 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the nodes that may be running resources. The persisted CIB lists each such node ({@link
- * PossiblyActiveNodes}) from before its first action until the node is known to be down. The next
- * leader obtains that CIB from a member of the quorum, so it knows which nodes to fence even if
- * every copy of the status was lost.
+ * Holds the leader's current {@link NodeRecord}s, and changes them together with the {@link
+ * ExclusionGuard}. The next leader obtains the committed records from a member of the quorum, so it
+ * knows which nodes to fence even if every copy of the status was lost.
  */
 public final class NodeRegistry {
   private final LocalNode self;
@@ -34,11 +41,21 @@ public final class NodeRegistry {
   private final Term term;
   private final CommittedCib committed;
   private final LeaderController control;
-  private final RegistrationBarrier barrier;
   private final LeaveRequestTracker leaveRequests;
   private final ExclusionGuard guard;
   private final AwaitedExecutors awaited;
-  private final StoppedMembers stopped;
+  private final Map<String, NodeRecord> records;
+
+  /**
+   * The instances that a stored record may list as up, but that have stopped cleanly, by member.
+   */
+  private final Map<String, String> stopped = new TreeMap<>();
+
+  /** The nodes that a device has fenced in this term, and that may therefore still be running. */
+  private final Set<String> fenced = new HashSet<>();
+
+  /** Whether this term has had quorum, so that its records are known to be the newest. */
+  private boolean recordsApplied;
 
   /** The monotonic time at which a member was last confirmed down in this term, in ms. */
   private long memberDownMs = Long.MIN_VALUE;
@@ -55,16 +72,128 @@ public final class NodeRegistry {
     this.term = term;
     this.committed = committed;
     this.control = control;
-    this.barrier = new RegistrationBarrier(view, term, control);
+
     this.leaveRequests = new LeaveRequestTracker(member, term, committed, control);
-    this.stopped = new StoppedMembers(member, committed, start);
-    this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.COMMITTED));
-    start.unconfirmedNodes().forEach(guard::recordUnknown);
+    this.guard = new ExclusionGuard();
+    this.records = new TreeMap<>(committed.nodes().all());
+    inherit(start, member.witness().confirmsStopAfter(committed.document()));
     this.awaited = new AwaitedExecutors(member, term, control, guard, start);
     List<Hold> own = member.localActions().holdings().all();
-    guard.admit(self.name(), self.instance(), member.localReports().last(), own);
+    admit(self.name(), self.instance(), member.localReports().last(), own);
     start.votes().forEach(this::admit);
-    announceMigrationTargets();
+  }
+
+  private void inherit(Takeover start, boolean allStopped) {
+    Set<String> stops = start.stoppedInstances();
+    committed
+        .nodes()
+        .all()
+        .forEach(
+            (node, known) -> {
+              if (known.mayRun()
+                  && view.isMember(node)
+                  && isDownDurable()
+                  && (allStopped || stops.contains(known.instance()))) {
+                recordLeft(node, List.of());
+              }
+              guard.recordLeft(
+                  node,
+                  known.leftRunning().stream()
+                      .map(each -> Hold.possible(each.resource(), null, each.promoted()))
+                      .toList());
+            });
+    start.assumedDown().forEach(this::assumeDown);
+    forgetUnprovableStates();
+    for (String node : start.unconfirmedNodes()) {
+      guard.recordLost(node); // Until this term has quorum, its records may be outdated.
+      change(node, known -> known.state() == State.DOWN ? known : known.lost());
+    }
+  }
+
+  /** Returns whether a node that is down can activate nothing without a commit by a quorum. */
+  private boolean isDownDurable() {
+    return !quorum.counter().usesTwoNodeQuorum()
+        && self.options(committed.cib()).fencingEnabled()
+        && !quorum.isIgnoredBy(committed.cib());
+  }
+
+  private void forgetUnprovableStates() {
+    records.replaceAll(
+        (node, known) ->
+            known.state() == State.DOWN && !isDownDurable() ? known.forgotten() : known);
+  }
+
+  void change(String node, UnaryOperator<NodeRecord> transition) {
+    records.put(node, transition.apply(recordOf(node)));
+  }
+
+  /** Returns the current record of a node, which may not be committed yet. */
+  public NodeRecord recordOf(String node) {
+    return records.getOrDefault(node, NodeRecord.NONE);
+  }
+
+  /**
+   * Returns the records that the next CIB must store. Executors that are down need none, unless
+   * they must stay out.
+   */
+  public NodeRecords recordsToCommit() {
+    records
+        .keySet()
+        .removeIf(
+            node ->
+                !view.isMember(node)
+                    && guard.contact(node) == null
+                    && !(recordOf(node).fenced() && (mayUnfence() || control.isRemote(node))));
+    forgetUnprovableStates();
+    return new NodeRecords(records);
+  }
+
+  private boolean mayUnfence() {
+    return !Boolean.FALSE.equals(control.usesStorageFencing());
+  }
+
+  /**
+   * Returns whether every future leader will know that a node may run resources. That needs a
+   * commit in this term, because an earlier leader may have partially replicated a newer CIB. With
+   * {@code two_node}, a member receives every such CIB before it can have quorum alone.
+   */
+  public boolean isRecorded(String node) {
+    NodeRecord current = recordOf(node);
+    if (!term.quorate()) {
+      // Nothing can be committed. If the record is outdated, this incarnation was fenced by a
+      // device, or its own activation rule rejects the action.
+      return committed
+          .recordsOf(node)
+          .allMatch(stored -> stored.mayRun() && stored.isIncarnationOf(current.instance()));
+    }
+    return (committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum())
+        && committed.recordsOf(node).allMatch(stored -> stored.covers(current));
+  }
+
+  /** Returns whether no future leader can unfence an incarnation that this leader has fenced. */
+  public boolean areFencingsRecorded() {
+    return !mayUnfence()
+        || fenced.stream()
+            .filter(node -> recordOf(node).fenced())
+            .allMatch(node -> committed.recordsOf(node).allMatch(NodeRecord::fenced));
+  }
+
+  /**
+   * Returns whether every future leader will see that a node has left, and what it left running.
+   */
+  public boolean isLeaveRecorded(String node) {
+    return committed.isWrittenIn(term)
+        && committed
+            .recordsOf(node)
+            .allMatch(
+                stored ->
+                    !stored.mayRun() && stored.leftRunning().equals(recordOf(node).leftRunning()));
+  }
+
+  /** Returns the value of {@link StatusReplica#STOPS}; null if all stops are committed. */
+  public @Nullable String uncommittedStops() {
+    stopped.keySet().removeIf(this::isLeaveRecorded);
+    return stopped.isEmpty() ? null : String.join(" ", stopped.values());
   }
 
   public ExclusionGuard guard() {
@@ -77,34 +206,53 @@ public final class NodeRegistry {
 
   /** Records what a member that has become a follower may be running. */
   public void admit(String node, FetchResponse state) {
-    guard.admit(node, state.vote().instance(), state.lastReport(), state.holds());
-    stopped.recordJoin(node, state.vote().recovering());
+    admit(node, state.vote().instance(), state.lastReport(), state.holds());
   }
 
-  public StoppedMembers stopped() {
-    return stopped;
+  /** Records that a node accepts this leader's actions; see {@link ExclusionGuard#admit}. */
+  public void admit(String node, String instance, long lastReport, List<Hold> holds) {
+    change(node, known -> known.joined(instance));
+    guard.admit(node, instance, lastReport, holds);
+  }
+
+  /** Records that a node is unreachable, and may be running anything. */
+  public void recordLost(String node) {
+    change(node, NodeRecord::lost);
+    guard.recordLost(node);
   }
 
   /** Records that a node accepts no more actions, and leaves the given resources running. */
   public void recordLeft(String node, List<Hold> holds) {
     guard.recordLeft(node, holds);
-    leaveRequests.add(node);
-    if (view.isMember(node) && guard.contact(node) == null) {
-      stopped.recordStop(node);
+    change(node, known -> known.left(Set.copyOf(guard.holdersOn(node))));
+    String listed = committed.nodes().get(node).instance();
+    if (holds.isEmpty() && view.isMember(node) && listed != null) {
+      stopped.put(node, listed);
     }
   }
 
-  /** Makes the first event with quorum report the members that had stopped before this term. */
-  public MembershipChanged withStoppedMembers(MembershipChanged change) {
-    if (!change.quorate() || !term.quorate()) {
+  /** Releases an instance on an operator's word, because its node cannot be probed. */
+  public void release(String node, String instance) {
+    guard.release(node, instance);
+    if (guard.contact(node) == Contact.LEFT) {
+      recordLeft(node, guard.holds(node));
+    }
+  }
+
+  /** Makes the first event with quorum report the absent nodes whose record is down. */
+  public MembershipChanged withDownNodes(MembershipChanged change) {
+    if (recordsApplied || !change.quorate() || !term.quorate()) {
       return change;
     }
     List<String> lost = new ArrayList<>(change.lost());
     Set<String> left = new LinkedHashSet<>(change.left());
-    for (String node : stopped.drainInherited()) {
-      recordDown(node);
-      if (lost.remove(node) || !isExpectedDown(node)) {
-        left.add(node);
+    recordsApplied = true;
+    for (String node : new NodeRecords(records).names(State.DOWN)) {
+      if (!term.followers().has(node)) {
+        guard.release(node);
+        if (lost.remove(node) || !isExpectedDown(node)) {
+          left.add(node);
+        }
       }
     }
     return new MembershipChanged(
@@ -115,39 +263,8 @@ public final class NodeRegistry {
     return NodeState.of(control.cib(), node).isExpectedDown();
   }
 
-  public RegistrationBarrier barrier() {
-    return barrier;
-  }
-
   public LeaveRequestTracker leaveRequests() {
     return leaveRequests;
-  }
-
-  /** Returns the nodes that the CIB must currently list as possibly active. */
-  public Set<String> nodesToRegister() {
-    Set<String> names = new HashSet<>(term.followers().names());
-    names.addAll(term.followers().executors());
-    names.addAll(guard.nodes(Contact.LOST));
-    names.addAll(guard.nodes(Contact.AWAITED));
-    names.removeIf(leaveRequests::has);
-    names.removeAll(stopped.names());
-    return names;
-  }
-
-  /** Updates the targets of deferred and unfinished live migrations in the heartbeats. */
-  public void announceMigrationTargets() {
-    List<Holder> targets = new ArrayList<>(guard.arrivals());
-    targets.addAll(barrier.migrationTargets());
-    term.heartbeats().announceMigrationTargets(targets.stream().map(Holder::node).toList());
-  }
-
-  /** Returns the holders that the CIB must currently list in {@link Holder#COMMITTED}. */
-  public Set<Holder> holdersToCommit() {
-    Set<Holder> holders = guard.holdersToCommit();
-    barrier.migrationTargets().stream()
-        .filter(target -> target.isConfiguredIn(committed.cib()))
-        .forEach(holders::add);
-    return holders;
   }
 
   /**
@@ -156,7 +273,7 @@ public final class NodeRegistry {
   public void forgetDeletedNodes() {
     for (String node : control.fences() ? List.<String>of() : guard.nodes(Contact.LOST)) {
       if (!view.isMember(node) && control.nodeNamed(node) == null) {
-        guard.release(node);
+        assumeDown(node);
       }
     }
   }
@@ -190,21 +307,63 @@ public final class NodeRegistry {
   public boolean mayRunResources(String name) {
     return view.isMember(name)
         || guard.contact(name) != null
-        || committed.activeNodes().contains(name);
+        || committed.nodes().get(name).mayRun();
   }
 
-  /** Discards the deferred actions and the leave request of a node that has exited or restarted. */
-  public void forget(String node) {
-    barrier.forget(node);
-    leaveRequests.forget(node);
-  }
-
-  /** Records that a node is known to be running nothing. */
-  public void recordDown(String node) {
+  /** Records that a fencing or an operator has confirmed that a node is down. */
+  public void recordDown(String node, FencingResult proof) {
+    boolean byDevice = proof.device() != null && !proof.byWatchdog();
+    change(node, byDevice ? NodeRecord::fencedByDevice : NodeRecord::confirmedDown);
+    view.learnFencing(node, recordOf(node));
+    if (byDevice) {
+      fenced.add(node);
+    } else {
+      fenced.remove(node);
+    }
     guard.release(node);
     if (view.isMember(node)) {
       memberDownMs = self.nowMs();
     }
-    barrier.forget(node);
+  }
+
+  /** Treats a node as down without proof, as {@code startup-fencing=false} requests. */
+  public void assumeDown(String node) {
+    change(node, NodeRecord::forgotten);
+    guard.release(node);
+  }
+
+  /** Asserts that the records, the followers, the guard and the status of an idle leader agree. */
+  public void checkAgreement() {
+    Set<String> joined =
+        NodeState.all(control.cib()).stream()
+            .filter(NodeState::hasJoined)
+            .map(NodeState::name)
+            .collect(Collectors.toSet());
+    Set<String> names = new HashSet<>(records.keySet());
+    names.addAll(term.followers().names());
+    names.addAll(term.followers().executors());
+    for (String node : names) {
+      NodeRecord known = recordOf(node);
+      Contact contact = guard.contact(node);
+      boolean serves = term.followers().has(node) && !leaveRequests.has(node);
+      boolean agree =
+          switch (known.state()) {
+            case MAY_RUN ->
+                serves
+                    ? contact == Contact.ADMITTED
+                        && term.followers().requireInstance(node).equals(known.instance())
+                    : contact == Contact.LOST || contact == Contact.AWAITED;
+            case LEFT_RUNNING -> !serves && contact == Contact.LEFT;
+            case DOWN, UNKNOWN -> !serves && (contact == null || !recordsApplied);
+          };
+      Invariant.check(
+          agree && joined.contains(node) == term.followers().has(node),
+          "a node's record, its follower, the guard and the status agree",
+          node,
+          known,
+          serves,
+          String.valueOf(contact),
+          joined.contains(node));
+    }
   }
 }

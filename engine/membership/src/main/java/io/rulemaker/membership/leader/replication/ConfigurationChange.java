@@ -45,9 +45,6 @@ final class ConfigurationChange {
   /** See {@link Command.ChangeConfiguration#adminEpoch}. */
   long adminEpoch;
 
-  /** See {@link Command.ChangeConfiguration#forced}. */
-  boolean forced;
-
   /** The new policies that passed the check on all members; null before that check. */
   @Nullable Element agreed;
 
@@ -87,7 +84,7 @@ final class ConfigurationChange {
     this.written = command.written();
     this.undoAfterMs = command.undoAfterMs();
     this.adminEpoch = command.adminEpoch();
-    this.forced = command.forced();
+
     this.requester = requester;
   }
 

@@ -97,7 +97,7 @@ record DocumentBuilder(
         : CibValidator.problem(change.cib())
             .or(() -> newTimeoutError(change.cib(), active))
             .or(() -> newQuorumError(change.cib(), active))
-            .or(() -> deletions.problem(active, change.cib(), change.forced))
+            .or(() -> deletions.problem(active, change.cib()))
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 

@@ -158,7 +158,7 @@ public final class MemberChanges {
 
   private boolean isStateUncertain(String name) {
     boolean leftResources = registry.guard().contact(name) == Holder.Contact.LEFT;
-    return !term.followers().has(name) && (committed.activeNodes().contains(name) || leftResources);
+    return !term.followers().has(name) && (committed.nodes().get(name).mayRun() || leftResources);
   }
 
   /** Returns whether a member is being removed, is running nothing and is not a follower. */

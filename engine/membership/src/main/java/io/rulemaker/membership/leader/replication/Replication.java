@@ -6,7 +6,6 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.ConfigurationChanged;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
@@ -15,11 +14,9 @@ import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.registry.StoppedMembers;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,7 +39,6 @@ public final class Replication {
   private final CommittedCib committed;
   private final LeaderController control;
   private final LeaderRecords records;
-  private final StoppedMembers stopped;
   private final Housekeeping housekeeping;
   private final DocumentBuilder builder;
   private final WriteQuorum writeQuorum;
@@ -65,7 +61,7 @@ public final class Replication {
     this.committed = leader.committed();
     this.control = leader.control();
     this.records = new LeaderRecords(leader);
-    this.stopped = leader.registry().stopped();
+
     this.housekeeping = new Housekeeping(leader);
     this.builder =
         new DocumentBuilder(
@@ -109,7 +105,14 @@ public final class Replication {
   private boolean isBlockedByDisks() {
     return inProgress != null
         && !progress.failing().isEmpty()
-        && !writeQuorum.isPossibleWithout(progress.failing());
+        && !writeQuorum.isPossibleWithout(progress.failing(), mayOmitDisks(inProgress));
+  }
+
+  /** A member counts votes by the CIB on its disk, so a change of that count omits no disk. */
+  private boolean mayOmitDisks(ConfigurationChange change) {
+    return change.voters == null
+        && change.members == null
+        && quorum.isIgnoredBy(change.cib()) == quorum.isIgnoredBy(committed.cib());
   }
 
   /** Submits a client's change; the requester is null unless ACLs may apply. */
@@ -228,45 +231,6 @@ public final class Replication {
     }
   }
 
-  /**
-   * Returns whether every future leader will see a node listed as possibly active. The committed
-   * CIB and any change in progress must both list the node. The CIB must also have been committed
-   * in this term, because an earlier leader may have partially replicated a newer CIB that omits
-   * the node. {@code two_node} clusters are exempt from the term requirement, because a member
-   * receives every committed CIB before it can have quorum alone.
-   */
-  public boolean isRegistered(String node) {
-    boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();
-    return own
-        && records.keepsStoredPromise(node)
-        && !stopped.awaitingCommit().contains(node)
-        && committed.activeNodes().contains(node)
-        && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib()).contains(node));
-  }
-
-  /**
-   * Returns whether every future leader will see that a node has left, and what it left running.
-   */
-  public boolean isUnregistered(String node) {
-    return committed.isWrittenIn(term)
-        && !committed.activeNodes().contains(node)
-        && (inProgress == null || !PossiblyActiveNodes.of(inProgress.cib()).contains(node))
-        && records.isLeaveCommitted(node);
-  }
-
-  /** Returns whether the committed CIB and any change in progress both list a holder. */
-  public boolean isCommitted(Holder holder) {
-    return Holder.read(committed.cib(), Holder.COMMITTED).contains(holder)
-        && (inProgress == null || Holder.read(inProgress.cib(), Holder.COMMITTED).contains(holder));
-  }
-
-  /** Returns whether a holder's resource is configured, and no change in progress redefines it. */
-  public boolean staysConfigured(Holder holder) {
-    return holder.isConfiguredIn(committed.cib())
-        && (inProgress == null
-            || !DeletionCheck.redefines(holder, committed.cib(), inProgress.cib()));
-  }
-
   /** Returns whether no other leader can currently write. */
   public boolean isSoleWriter() {
     return writeQuorum.isSoleWriter();
@@ -335,6 +299,7 @@ public final class Replication {
       if (prepare(change)) {
         invariants.checkWrite(change);
         inProgress = change;
+        committed.propose(change.cib());
         control.publish(isSettled()); // Tell the followers that a change is in progress.
         progress.send(change.cib());
       }
@@ -393,7 +358,10 @@ public final class Replication {
         || !term.isActive()
         || !term.quorate()
         || (inProgress.members != null && !isSoleWriter())
-        || !writeQuorum.isStored(inProgress.cib(), progress.storedBy())) {
+        || !writeQuorum.isStored(
+            inProgress.cib(),
+            progress.storedBy(),
+            mayOmitDisks(inProgress) ? progress.unwritable() : Set.of())) {
       return null;
     }
     ConfigurationChange change = inProgress;

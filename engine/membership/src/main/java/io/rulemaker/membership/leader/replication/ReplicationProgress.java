@@ -14,6 +14,7 @@ import io.rulemaker.membership.lease.SnapshotSender;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class ReplicationProgress {
 
   private long lastNumber;
   private long sentMs;
+  private long beganMs;
   private final Set<String> storedBy = new HashSet<>();
 
   /** The nodes that failed to persist a CIB. */
@@ -61,6 +63,7 @@ public final class ReplicationProgress {
     Invariant.check(committed, "only one configuration change is replicated at a time");
     newest = new Replicate(term, ++lastNumber, term, cib);
     committed = false;
+    beganMs = self.nowMs();
     sentMs = self.nowMs();
     storedBy.clear();
     store();
@@ -82,6 +85,16 @@ public final class ReplicationProgress {
   /** Returns the nodes whose last attempt to persist a CIB failed. */
   Set<String> failing() {
     return failing;
+  }
+
+  /** Returns the members that have the newest CIB in memory, but cannot store it in time. */
+  Set<String> unwritable() {
+    boolean overdue = self.nowMs() - beganMs > self.responseTimeoutMs();
+    return followers.names().stream()
+        .filter(
+            node ->
+                (overdue || failing.contains(node)) && followers.hasReceived(node, newest.number()))
+        .collect(Collectors.toSet());
   }
 
   private void store() {

@@ -8,6 +8,7 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class VoterChanges {
   private final LeaderController control;
   private final FencingCoordinator fencings;
   private final Replication replication;
+  private final NodeRegistry registry;
   private final MemberChanges memberChanges;
   private List<String> present = List.of();
 
@@ -40,6 +42,7 @@ public final class VoterChanges {
     this.control = leader.control();
     this.fencings = leader.fencings();
     this.replication = replication;
+    this.registry = leader.registry();
     this.memberChanges = memberChanges;
   }
 
@@ -138,6 +141,6 @@ public final class VoterChanges {
     Set<String> all = new TreeSet<>(quorum.counter().established());
     all.addAll(term.followers().names());
     all.removeAll(quorum.members().names(Members.State.REMOVED));
-    return all.stream().anyMatch(node -> control.controller().watchdogPromise(node).isPresent());
+    return all.stream().anyMatch(node -> registry.recordOf(node).watchdog() != null);
   }
 }

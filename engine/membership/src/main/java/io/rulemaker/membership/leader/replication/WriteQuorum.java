@@ -8,6 +8,8 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Determines whether the leader may write, and which members must persist a CIB to commit it. */
@@ -39,21 +41,31 @@ record WriteQuorum(
 
   /**
    * Returns whether enough members have persisted a CIB that every future quorum includes one of
-   * them. With {@code two_node}, all followers must have persisted it.
+   * them. With {@code two_node}, all followers must have it. One that cannot write keeps it in
+   * memory: its next vote stores it, and after a restart it has no quorum without its peer.
    */
-  boolean isStored(Element cib, Set<String> storedBy) {
-    boolean byAll = storedBy.containsAll(term.followers().names());
+  boolean isStored(Element cib, Set<String> storedBy, Set<String> unwritable) {
+    boolean byAll =
+        term.followers().names().stream()
+            .allMatch(node -> storedBy.contains(node) || unwritable.contains(node));
     if (quorum.counter().usesTwoNodeQuorum()) {
-      return byAll && mayWrite();
+      return byAll && mayWrite() && storedBy.stream().anyMatch(quorum.counter()::canAttest);
     }
-    if (isQuorum(storedBy, quorum.votersOf(cib))) {
+    if (isQuorum(storedBy, quorum.votersOf(cib))
+        || (byAll && !unwritable.isEmpty() && isInEveryQuorum(storedBy))) {
       return true;
     }
     // The witness stores only the version and refuses its vote to members with an older CIB, so all
-    // followers must store the CIB first.
+    // followers that can write must store the CIB first.
     return byAll
         && isQuorum(term.votesOf(storedBy), quorum.votersOf(cib))
         && witness.hasStoredVersion(cib, term.number());
+  }
+
+  private boolean isInEveryQuorum(Collection<String> members) {
+    Set<String> others = new HashSet<>(quorum.voters().members());
+    others.removeAll(members);
+    return quorum.voters().before() == null && !quorum.isQuorumWithoutWaitForAll(others);
   }
 
   private boolean isQuorum(Collection<String> votes, Voters after) {
@@ -66,9 +78,11 @@ record WriteQuorum(
   }
 
   /** Returns whether a change can be committed although some followers cannot persist it. */
-  boolean isPossibleWithout(Set<String> failing) {
-    return !quorum.counter().usesTwoNodeQuorum()
-        && quorum.isQuorum(
-            term.followers().names().stream().filter(node -> !failing.contains(node)).toList());
+  boolean isPossibleWithout(Set<String> failing, boolean mayOmitDisks) {
+    List<String> writable =
+        term.followers().names().stream().filter(node -> !failing.contains(node)).toList();
+    return mayOmitDisks
+        ? quorum.isQuorum(term.votesOf(writable)) || isInEveryQuorum(writable)
+        : !quorum.counter().usesTwoNodeQuorum() && quorum.isQuorum(writable);
   }
 }

@@ -1,0 +1,144 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that a node that was fenced from its storage stays out until it has rebooted. */
+class FencedIncarnationTest {
+  private static final String CLUSTER =
+      """
+      node 1: a
+      node 2: b
+      node 3: c
+      primitive power stonith:fence_scsi meta provides=unfencing
+      primitive db Dummy op monitor interval=10s
+      location home db 100: c
+      property no-quorum-policy=freeze
+      """;
+  private static final List<String> OTHERS = List.of("a", "b");
+
+  private ScriptedCluster cluster;
+
+  enum History {
+    NONE,
+    MINORITY_LEADER,
+    OTHERS_REBOOT,
+    OTHERS_RESTART,
+    TARGET_RESTARTS,
+    HISTORY_CLEARED
+  }
+
+  @BeforeEach
+  void start() throws CibException {
+    Element cib = ClusterReader.parse(CLUSTER, "the test", ClusterReader.Status.NONE);
+    cib.getOrCreateChild("status");
+    cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    cluster.virtual.fencer().disablePowerSwitching();
+  }
+
+  @AfterEach
+  void assertNeverActiveTwice() {
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void exitsWhenItReconnectsAndRejoinsAfterAReboot(History history) {
+    isolateTarget();
+    assertEquals(2, cluster.nodesOf("db").size());
+    switch (history) {
+      case NONE -> {}
+      case MINORITY_LEADER -> {
+        cluster.partition(List.of("a"), List.of("b"));
+        restart(List.of("b"), ScriptedCluster.Machine::powerOff);
+        cluster.heal();
+        isolateTarget();
+      }
+      case OTHERS_REBOOT -> restart(OTHERS, ScriptedCluster.Machine::powerOff);
+      case OTHERS_RESTART -> restart(OTHERS, ScriptedCluster.Machine::kill);
+      case TARGET_RESTARTS -> restart(List.of("c"), ScriptedCluster.Machine::kill);
+      case HISTORY_CLEARED ->
+          assertInstanceOf(
+              Reply.Done.class, cluster.machine("a").answer(new Command.ClearFencingHistory(null)));
+    }
+    cluster.heal();
+    cluster.run(30_000);
+
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED.reason(), cluster.machine("c").left);
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+    restart(List.of("c"), ScriptedCluster.Machine::powerOff);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @Test
+  void recoveryWaitsUntilTheFencingIsCommitted() {
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(false));
+    isolateTarget();
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(true));
+    cluster.run(10_000);
+
+    assertEquals(2, cluster.nodesOf("db").size());
+  }
+
+  /** Until then, another leader could inherit a record of its fencing, and rely on that. */
+  @Test
+  void unfencingWaitsUntilTheReturnIsCommitted() {
+    cluster.machine("c").powerOff();
+    cluster.run(30_000);
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(false));
+    cluster.machine("c").start();
+    cluster.run(30_000);
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(true));
+    cluster.run(10_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @Test
+  void operatorCanEndTheWaitForTheCommit() {
+    cluster.machine("b").diskWorks(false);
+    cluster.machine("c").powerOff();
+    cluster.run(200_000);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+
+    cluster.machine("a").answer(new Command.ConfirmDown("c"));
+    cluster.run(5_000);
+
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  private void isolateTarget() {
+    cluster.partition(List.of("c"), OTHERS);
+    cluster.run(30_000);
+  }
+
+  private void restart(List<String> nodes, Consumer<ScriptedCluster.Machine> end) {
+    nodes.stream().map(cluster::machine).forEach(end);
+    nodes.forEach(node -> cluster.machine(node).start());
+    cluster.run(60_000);
+  }
+}

@@ -1,0 +1,202 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.simulator.Watcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests that the target of a live migration knows the instance, whatever happens to its definition,
+ * its source and the leader. As with a real hypervisor, the instance arrives during {@code
+ * migrate_to}, without any action on the target. The source and first leader is a.
+ */
+class MigrationReservationTest extends MutualExclusionSteps {
+  private static final String META = " meta allow-migrate=true";
+  private static final String OLD = "primitive db Dummy params state=old" + META;
+  private static final String NO_PROBES = "\nproperty enable-startup-probes=false";
+
+  /** The tasks for which the target has called the agent. */
+  private final List<String> calls = new ArrayList<>();
+
+  static Stream<Arguments> edits() {
+    String rule =
+        "primitive db Dummy params 2: rule #uname ne none state=old params 1: state=new" + META;
+    String template = "rsc_template t Dummy params state=old\nprimitive db @t" + META;
+    String group = "primitive db Dummy" + META + "\ngroup g db params state=old";
+    return Stream.of(
+        Arguments.of(OLD, OLD.replace("=old", "=new")),
+        Arguments.of(OLD, OLD.replace("Dummy", "Delay")),
+        Arguments.of(rule, rule.replace(" ne ", " eq ")),
+        Arguments.of(template, template.replace("=old", "=new")),
+        Arguments.of(group, group.replace("=old", "=new")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void redefinedInstanceIsStoppedWithItsOldDefinition(String before, String after) {
+    beginMigration(before, "c");
+    configure(on("b", after));
+    arriveAndLoseSource("c");
+
+    assertRunsOn("b");
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, true", "c, false", "x, true"})
+  void deletedInstanceIsStoppedOnItsTarget(String target, boolean fencing) {
+    String options = NO_PROBES + "\nproperty stonith-enabled=" + fencing;
+    beginMigration(OLD + options, target);
+    configure(options);
+    arriveAndLoseSource(target);
+
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void rebootedTargetReservesTheInstanceAgain(String target) {
+    beginMigration(OLD + NO_PROBES, target);
+    reboot(target);
+    configure(NO_PROBES);
+    arriveAndLoseSource(target);
+
+    assertRunsOn();
+  }
+
+  /** The leader withholds the parameters of a banned resource, so only the reservation has them. */
+  @Test
+  void executorStopsArrivedInstanceThatIsBannedFromIt() {
+    beginMigration(OLD, "x");
+    configure(on("b", OLD) + "location ban db -inf: x");
+    arriveAndLoseSource("x");
+
+    assertRunsOn("b");
+  }
+
+  @Test
+  void probeBeforeTheArrivalDoesNotReleaseTheTarget() {
+    beginMigration(OLD, "c");
+    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    cluster.run(10_000);
+    submit(new Event.HistoryCleared("db", "c", false));
+    assertTrue(calls.contains("monitor"), calls::toString);
+    configure("");
+    arriveAndLoseSource("c");
+
+    assertRunsOn();
+  }
+
+  @Test
+  void targetThatRejoinsAfterTheSourceHasStoppedGetsTheOldDefinition() {
+    beginMigration(OLD, "c");
+    cluster.fencingWorks(false);
+    cluster.machine("c").powerOff();
+    configure("");
+    cluster.virtual.machine("c").powerOn();
+    cluster.virtual.actualState().move("db", "a", "c");
+    cluster.run(120_000);
+
+    cluster.machine("c").start();
+    cluster.run(60_000);
+
+    assertRunsOn();
+  }
+
+  @Test
+  void nextLeaderTakesTheDefinitionForRebootedTargetFromTheSource() {
+    beginMigration(OLD, "c");
+    configure(on("b", OLD.replace("=old", "=new")));
+    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    cluster.run(10_000);
+    cluster.fencingWorks(false);
+    reboot("c");
+    cluster.fencingWorks(true);
+    arriveAndLoseSource("c");
+
+    assertRunsOn("b");
+  }
+
+  @Test
+  void targetOfInheritedMigrationLeavesOnlyAfterItHasEnded() {
+    beginMigration(OLD, "c");
+    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    cluster.run(10_000);
+    submit(new Event.ShutdownRequested("c"));
+    cluster.run(180_000);
+
+    assertFalse(cluster.machine("c").up());
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void targetThatWasFencedBeforeTheArrivalIsFencedAgain() {
+    beginMigration(OLD, "c");
+    ask(new Command.FenceNow("c", "off"));
+    cluster.virtual.machine("c").powerOn();
+    cluster.virtual.actualState().move("db", "a", "c");
+    cluster.run(180_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertEquals(2, cluster.fenced.size());
+  }
+
+  @Test
+  void migrationWithParametersForEachNodeDoesNotStopTheInstanceOnItsTarget() {
+    beginMigration(
+        "primitive db Dummy params 2: rule #uname eq c state=c params 1: state=a" + META, "c");
+    cluster.run(120_000);
+
+    assertEquals(List.of("migrate_from"), calls);
+    assertRunsOn("c");
+  }
+
+  private static String on(String node, String resources) {
+    return resources + "\nop_defaults timeout=120s\nlocation home db 100: " + node + "\n";
+  }
+
+  private void beginMigration(String resources, String target) {
+    start(on("a", resources));
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void called(String node, OperationRequest request) {
+            if (node.equals(target) && request.resource().equals("db")) {
+              calls.add(request.task());
+            }
+          }
+        });
+    cluster.migrationMs = 60_000;
+    configure(on(target, resources));
+    assertTrue(cluster.performed.stream().anyMatch(each -> each.request().is(Task.MIGRATE_TO)));
+    cluster.migrationMs = 10;
+  }
+
+  private void reboot(String node) {
+    cluster.machine(node).powerOff();
+    cluster.machine(node).start();
+    cluster.run(10_000);
+  }
+
+  private void arriveAndLoseSource(String target) {
+    cluster.virtual.actualState().move("db", "a", target);
+    cluster.machine("a").powerOff();
+    cluster.run(120_000);
+  }
+}
