@@ -81,8 +81,8 @@ public record Leadership(
           .votes()
           .forEach(
               (node, state) -> replication.progress().sendCibIfStale(node, state.vote().version()));
-      replication.requestHousekeeping();
     }
+    replication.requestHousekeeping();
     loop.membership().updateRegistry();
     loop.publish();
   }
