@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.controller.Event;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -129,6 +130,62 @@ class FencedIncarnationTest {
     cluster.run(5_000);
 
     assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @Test
+  void appliesToAnExecutorThatReconnectsToARestartedLeaderDuringTheFencing() {
+    cluster.addExecutor("x").start();
+    cluster.run(10_000);
+    reconnectDuringFencing("x", List.of("a", "b", "c"));
+
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED.reason(), cluster.machine("x").left);
+    assertFalse(cluster.virtual.actualState().canWrite("x"));
+  }
+
+  /** Its return causes an election, and the new leader cannot rely on the fencing. */
+  @Test
+  void memberThatStaysAfterAnInheritedFencingRegainsItsStorage() {
+    reconnectDuringFencing("c", OTHERS);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  private void reconnectDuringFencing(String target, List<String> others) {
+    cluster.fencingWorks(false);
+    cluster.partition(List.of(target), others);
+    cluster.run(30_000);
+    restart(others, ScriptedCluster.Machine::kill);
+    cluster.fencingWorks(true);
+    cluster.fencingMs = 10_000;
+    cluster.machine("a").ask(new Command.FenceNow(target, "off", null));
+    cluster.run(1_000);
+    cluster.fencingMs = 50;
+    cluster.heal();
+    cluster.run(60_000);
+  }
+
+  @Test
+  void fencedMemberOfAPairDoesNotRestoreAnyAccess() throws CibException {
+    Element cib =
+        ClusterReader.parse(
+            CLUSTER.replace("node 2: b\n", ""), "the test", ClusterReader.Status.NONE);
+    cluster =
+        new ScriptedCluster(
+            Set.of(ScriptedCluster.QuorumOption.TWO_NODE), CibWriter.write(cib), "a", "c");
+    cluster.startAll();
+    cluster.settle();
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.virtual.fencer().setBroken("a", true);
+    cluster.partition(List.of("a"), List.of("c"));
+    cluster.run(30_000);
+
+    cluster
+        .machine("c")
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged("c", "#node-unfenced", null)));
+    cluster.run(30_000);
+
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
   }
 
   private void isolateTarget() {

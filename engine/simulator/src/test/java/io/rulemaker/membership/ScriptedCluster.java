@@ -99,6 +99,9 @@ final class ScriptedCluster implements Watcher {
   /** The duration of {@code migrate_to}, in ms. */
   long migrationMs = 10;
 
+  /** The duration of a fencing, in ms. */
+  long fencingMs = 50;
+
   final VirtualCluster virtual;
 
   /** Supplies the fixed durations of this cluster. */
@@ -115,6 +118,11 @@ final class ScriptedCluster implements Watcher {
         case "migrate_to" -> migrationMs;
         default -> super.operationMs(task);
       };
+    }
+
+    @Override
+    public long fencingMs() {
+      return fencingMs;
     }
 
     @Override

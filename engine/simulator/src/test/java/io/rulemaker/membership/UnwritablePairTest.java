@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.simulator.Watcher;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,18 @@ class UnwritablePairTest {
     move(healthy, property);
 
     assertEquals(List.of(), cluster.fenced);
+  }
+
+  @Test
+  void healthyMemberAndWitnessCommitWithHalfOfTheVotes() {
+    var weighted =
+        new QuorumCounter.Settings(Map.of("a", 2, "b", 1), false, false, false, null, 0, false);
+    cluster = new ScriptedCluster(weighted, CibWriter.write(cib("a", "witness=w")));
+    cluster.startAll();
+    cluster.run(30_000);
+    cluster.machine("a").diskWorks(false);
+
+    move("b", "witness=w");
   }
 
   @Test

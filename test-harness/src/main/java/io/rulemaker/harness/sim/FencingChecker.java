@@ -70,6 +70,14 @@ final class FencingChecker implements Watcher {
   public void fencing(SimulatedService fencer, Effect.FenceNode action) {
     SimulatedMachine machine = cluster.machine(action.request().target());
     SimulatedService target = machine.service();
+    if (action.request().unfences()
+        && action.key().transition() > 0
+        && fencer.leads()
+        && reliedUpon.stream().anyMatch(each -> each.target() == target && target.alive())) {
+      throw new InvariantViolation(
+          "%s unfenced %s, whose resources were recovered elsewhere"
+              .formatted(fencer.instance(), target.instance()));
+    }
     if (fencer.leads() && target != null && target != fencer && !action.request().unfences()) {
       pending.add(
           new Fencing(
@@ -173,6 +181,10 @@ final class FencingChecker implements Watcher {
 
   private void checkAdmitted(SimulatedService leader, long term, Set<String> instances) {
 
+    if (survived.stream().anyMatch(each -> each.target() == leader)) {
+      return; // With two_node, it cannot learn whom its peer has fenced. It must only not unfence
+      // them.
+    }
     for (Fencing fencing : survived) {
       SimulatedService target = fencing.target();
       if (instances.contains(target.instance())

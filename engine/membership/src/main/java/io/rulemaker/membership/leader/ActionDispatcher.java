@@ -104,7 +104,7 @@ final class ActionDispatcher {
   /** Returns whether an action has nothing to wait for. Without quorum, no commit can follow. */
   private boolean isReady(Effect effect) {
     if (effect instanceof FenceNode unfencing) {
-      return !term.quorate() || registry.isRecorded(unfencing.request().target());
+      return !term.quorate() || registry.mayRestoreAccess(unfencing.request().target());
     }
     PerformOperation action = (PerformOperation) effect;
     return (view.isMember(action.node()) || term.followers().isIntroduced(action.node()))

@@ -73,7 +73,7 @@ final class FencingHandler {
       loop.publish(); // The fencing is being retried on another fencer.
     } else {
       List<Event> events = new ArrayList<>(inherit(event, targetInstance, true));
-      if (!events.isEmpty() && event.confirmsTargetDown()) {
+      if (events.contains(event) && event.confirmsTargetDown()) {
         events.addAll(removeFenced(event.request().target()));
       }
       loop.run(events);
@@ -96,7 +96,13 @@ final class FencingHandler {
     if (!event.result().byWatchdog()) { // An inherited wait proves nothing.
       fencings.history().recordUnaccepted(event);
     }
-    return List.of();
+    // A follower that has lost its storage must be unfenced again.
+    String target = event.request().target();
+    return event.confirmsTargetDown()
+            && term.followers().has(target)
+            && Boolean.TRUE.equals(control.usesStorageFencing())
+        ? List.of(new Event.AttributeChanged(target, "#node-unfenced", null))
+        : List.of();
   }
 
   private boolean isInheritedResultValid(FencingFinished event, @Nullable String targetInstance) {

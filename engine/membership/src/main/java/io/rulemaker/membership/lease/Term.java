@@ -23,6 +23,7 @@ public final class Term {
   private final WitnessVote witness;
   private final long number;
   private final Followers followers;
+  private final CommittedCib committed;
   private final Heartbeats heartbeats;
   private final SnapshotSender snapshots;
   private final LeaseGuard guard = new LeaseGuard();
@@ -47,6 +48,7 @@ public final class Term {
     this.witness = member.witness();
     this.number = number;
     this.followers = followers;
+    this.committed = committed;
     this.snapshots = new SnapshotSender(out, number);
     this.heartbeats = new Heartbeats(member, number, followers, committed, fencings);
   }
@@ -74,7 +76,8 @@ public final class Term {
   /** Returns the last known service instance on a node, or null if none is known. */
   public @Nullable String instance(String node) {
     String following = followers.instance(node);
-    return following != null ? following : view.instanceOf(node);
+    String seen = following != null ? following : view.instanceOf(node);
+    return seen != null ? seen : committed.nodes().get(node).instance();
   }
 
   /** Returns the given members, plus the witness if this leader holds its vote. */

@@ -170,6 +170,11 @@ public final class NodeRegistry {
         && committed.recordsOf(node).allMatch(stored -> stored.covers(current));
   }
 
+  /** Returns whether no other leader can rely on a fencing of a node's current incarnation. */
+  public boolean mayRestoreAccess(String node) {
+    return isRecorded(node) && isSoleWriter();
+  }
+
   /** Returns whether no future leader can unfence an incarnation that this leader has fenced. */
   public boolean areFencingsRecorded() {
     return !mayUnfence()
@@ -287,16 +292,19 @@ public final class NodeRegistry {
   }
 
   /**
-   * Returns whether the voters that follow this leader have outlived the members that it has
-   * fenced. With {@code two_node}, the voters may fence each other. A voter that leads has survived
-   * that race. A leader without a vote needs a response from its voter: the peer may have fenced
-   * that voter first, and committed a change.
+   * Returns whether no other leader can have quorum. With {@code two_node}, the peer must follow or
+   * be down, and the voters may have fenced each other. A voter that leads has survived that race.
+   * A leader without a vote needs a response from its voter.
    */
-  public boolean votersSurvivedFencing() {
+  public boolean isSoleWriter() {
+    if (!quorum.counter().usesTwoNodeQuorum()) {
+      return true;
+    }
     List<String> silent = new ArrayList<>(term.followers().names());
     silent.removeAll(term.followers().respondedSince(memberDownMs));
-    return quorum.counter().canAttest(self.name())
-        || silent.stream().noneMatch(quorum.counter()::canAttest);
+    return othersAreDown()
+        && (quorum.counter().canAttest(self.name())
+            || silent.stream().noneMatch(quorum.counter()::canAttest));
   }
 
   /**

@@ -233,7 +233,7 @@ public final class Replication {
 
   /** Returns whether no other leader can currently write. */
   public boolean isSoleWriter() {
-    return writeQuorum.isSoleWriter();
+    return writeQuorum.registry().isSoleWriter();
   }
 
   /**

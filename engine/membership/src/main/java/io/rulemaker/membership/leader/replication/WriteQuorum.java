@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Determines whether the leader may write, and which members must persist a CIB to commit it. */
 record WriteQuorum(
@@ -19,16 +20,6 @@ record WriteQuorum(
     Term term,
     LeaderController control,
     NodeRegistry registry) {
-  /**
-   * Returns whether no other leader can currently write. Normally, another leader with quorum would
-   * need one of this leader's followers. With {@code two_node}, the peer may have quorum alone
-   * while it is unreachable, so the peer must be a follower or be down. Otherwise this leader's
-   * changes could overwrite changes that the peer acknowledged.
-   */
-  boolean isSoleWriter() {
-    return !quorum.counter().usesTwoNodeQuorum()
-        || (registry.othersAreDown() && registry.votersSurvivedFencing());
-  }
 
   /**
    * Returns whether a client's change may start. With {@code two_node} and no fencing, a member can
@@ -36,7 +27,7 @@ record WriteQuorum(
    * the copy of the later leader wins.
    */
   boolean mayWrite() {
-    return isSoleWriter() || !control.fences();
+    return registry.isSoleWriter() || !control.fences();
   }
 
   /**
@@ -51,15 +42,17 @@ record WriteQuorum(
     if (quorum.counter().usesTwoNodeQuorum()) {
       return byAll && mayWrite() && storedBy.stream().anyMatch(quorum.counter()::canAttest);
     }
-    if (isQuorum(storedBy, quorum.votersOf(cib))
-        || (byAll && !unwritable.isEmpty() && isInEveryQuorum(storedBy))) {
-      return true;
-    }
+    Predicate<Set<String>> suffices =
+        votes ->
+            isQuorum(votes, quorum.votersOf(cib))
+                || (byAll && !unwritable.isEmpty() && isInEveryQuorum(votes));
     // The witness stores only the version and refuses its vote to members with an older CIB, so all
     // followers that can write must store the CIB first.
-    return byAll
-        && isQuorum(term.votesOf(storedBy), quorum.votersOf(cib))
-        && witness.hasStoredVersion(cib, term.number());
+    return suffices.test(storedBy)
+        || (byAll
+            && !storedBy.isEmpty()
+            && suffices.test(term.votesOf(storedBy))
+            && witness.hasStoredVersion(cib, term.number()));
   }
 
   private boolean isInEveryQuorum(Collection<String> members) {
@@ -82,7 +75,7 @@ record WriteQuorum(
     List<String> writable =
         term.followers().names().stream().filter(node -> !failing.contains(node)).toList();
     return mayOmitDisks
-        ? quorum.isQuorum(term.votesOf(writable)) || isInEveryQuorum(writable)
+        ? quorum.isQuorum(term.votesOf(writable)) || isInEveryQuorum(term.votesOf(writable))
         : !quorum.counter().usesTwoNodeQuorum() && quorum.isQuorum(writable);
   }
 }
