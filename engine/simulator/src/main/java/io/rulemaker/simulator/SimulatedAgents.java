@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.AgentRunner;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -152,10 +153,12 @@ public final class SimulatedAgents implements AgentRunner {
   }
 
   private boolean hasPermanentAttribute(String name) {
-    return CibQueries.section(machine.disk().durable().cib(), "nodes").children("node").stream()
-        .filter(node -> machine.name().equals(node.get("uname")))
-        .flatMap(node -> node.descendants("nvpair").stream())
-        .anyMatch(pair -> name.equals(pair.get("name")));
+    MemberDocument stored = machine.disk().durable();
+    return stored != null
+        && CibQueries.section(stored.cib(), "nodes").children("node").stream()
+            .filter(node -> machine.name().equals(node.get("uname")))
+            .flatMap(node -> node.descendants("nvpair").stream())
+            .anyMatch(pair -> name.equals(pair.get("name")));
   }
 
   private static OperationResult result(

@@ -26,6 +26,7 @@ public final class SimulatedDisk {
   private final Map<String, byte[]> files = new TreeMap<>();
   private ConfigurationStore store;
   private MemberDocument durable;
+  private MemberDocument previous;
   private boolean full;
   private boolean failing;
   private long normalLatencyMs;
@@ -174,6 +175,7 @@ public final class SimulatedDisk {
   private String write(MemberDocument document) {
     try {
       store.store(document);
+      previous = durable;
       durable = document;
       return null;
     } catch (StoreException e) {
@@ -249,5 +251,10 @@ public final class SimulatedDisk {
     public String toString() {
       return "cib";
     }
+  }
+
+  /** Returns the document that the last write replaced; null if there is none. */
+  public MemberDocument previous() {
+    return previous;
   }
 }

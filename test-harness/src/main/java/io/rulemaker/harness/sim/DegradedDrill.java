@@ -53,6 +53,7 @@ final class DegradedDrill {
   private final SimulatedMachine faulty;
   private final List<SimulatedMachine> healthy;
   private final List<String> services;
+  private boolean unwritable;
 
   /** Prepares the drill. The cluster must have at least two members. */
   DegradedDrill(
@@ -77,6 +78,7 @@ final class DegradedDrill {
                 ? List.of(Fault.POWER_LOSS, Fault.READ_ONLY_DISK)
                 : List.of(Fault.values()));
     faults.record("permanent fault of " + faulty.name() + ": " + fault);
+    unwritable = fault == Fault.READ_ONLY_DISK || fault == Fault.FULL_DISK;
     switch (fault) {
       case NONE -> {}
       case POWER_LOSS -> faulty.setBroken(true);
@@ -193,10 +195,18 @@ final class DegradedDrill {
 
   private boolean hasQuorum() {
     return !healthy.isEmpty()
+        && !outvotesAllOthers()
         && healthy.stream().allMatch(SimulatedMachine::serves)
         && state().quorate()
         && state().leader() != null
         && cluster.machine(state().leader()).serves();
+  }
+
+  /** Returns whether the faulty member has a majority, so that no commit can omit its disk. */
+  private boolean outvotesAllOthers() {
+    QuorumOracle alone = new QuorumOracle(cluster, faulty.name()::equals);
+    Element cib = faulty.disk().durable().cib();
+    return unwritable && !alone.isTwoNode(cib) && alone.hasJointQuorum(cib);
   }
 
   private Reply.State state() {

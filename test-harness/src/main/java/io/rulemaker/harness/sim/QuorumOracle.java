@@ -2,6 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.simulator.SimulatedDisk;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.List;
@@ -34,9 +35,19 @@ record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
                     && (!voter.startsWith(WITNESS)
                         || cluster.witness().isHeldBy(voter, leader.node())));
     return cluster.machines().stream()
-        .filter(machine -> leader.sees(machine.name()))
-        .map(machine -> machine.disk().durable())
-        .anyMatch(oracle::hasQuorum);
+            .filter(machine -> leader.sees(machine.name()))
+            .map(machine -> machine.disk().durable())
+            .anyMatch(oracle::hasQuorum)
+        || oracle.hasQuorumBeforeRemoval(leader.machine().disk());
+  }
+
+  /** Removing a new member suspends {@code two_node}, but not before that change is committed. */
+  private boolean hasQuorumBeforeRemoval(SimulatedDisk disk) {
+    MemberDocument before = disk.previous();
+    return hasQuorum(before)
+        && isTwoNode(before.cib())
+        && before.writtenIn() == disk.durable().promised()
+        && voterSets(before.cib()).equals(voterSets(disk.durable().cib()));
   }
 
   private boolean hasQuorum(MemberDocument document) {

@@ -6,11 +6,14 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
@@ -231,6 +234,13 @@ final class ServiceTruth implements Watcher {
       // Nothing monitors a node that has left, so what it left running fails silently.
       boolean silent = departed.contains(node) && state(service, node) != State.DOWN;
       set(service, node, silent ? State.EITHER : State.DOWN);
+    }
+  }
+
+  @Override
+  public void sent(SimulatedService service, Message message) {
+    if (message instanceof MemberMessage.LeaveRequest) {
+      departed.add(service.node());
     }
   }
 
