@@ -125,6 +125,10 @@ class AdaptiveMergeTest {
     GMS coordinator = protocol(members.get(0), GMS.class);
     Gate excluded = protocol(members.get(2), Gate.class);
     excluded.isolated = true;
+    // JGroups discards a suspicion during a merge, which ends after its view is installed.
+    await(
+        "the end of the merge",
+        () -> !coordinator.isMergeInProgress() && !coordinator.isViewHandlerSuspended());
     coordinator.up(new Event(Event.SUSPECT, List.of(members.get(2))));
     await("the exclusion", () -> coordinator.view().size() == 2);
 
