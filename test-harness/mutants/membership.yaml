@@ -58,9 +58,9 @@
     A run would need a third member to lead before it has a vote, the voters to fence each other,
     and a write before that leader detects the loss of its voter.
   edits:
-    - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: '&& registry.votersSurvivedFencing()'
-      replace: ''
+    - class: io.rulemaker.membership.leader.registry.NodeRegistry
+      find: 'silent.stream().noneMatch(quorum.counter()::canAttest)'
+      replace: 'true'
 
 - name: ignore-policy-changed-while-peer-absent
   safeguard: >-

@@ -3,8 +3,8 @@
   section: configuration-replication
   edits:
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'if (isQuorum(storedBy, quorum.votersOf(cib))'
-      replace: 'if (!storedBy.isEmpty()'
+      find: 'return suffices.test(storedBy)'
+      replace: 'return !storedBy.isEmpty()'
 
 - name: version-ignores-term
   safeguard: Configurations are ordered by the term of their write before their epoch.

@@ -325,7 +325,7 @@ final class ConvergenceChecker {
     Set<String> configured = new TreeSet<>();
     section("resources").walk(element -> configured.add(element.get("id", "")));
     for (SimulatedMachine machine : cluster.all()) {
-      for (String service : cluster.actualState().servicesOn(machine.name())) {
+      for (String service : RunQueries.servicesOn(cluster.actualState(), machine.name())) {
         if (!configured.contains(service.replaceFirst(":\\d+$", ""))) {
           return service + " was deleted, and still runs on " + machine.name();
         }
