@@ -13,28 +13,33 @@ import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Starts the actions of a transition (L-13) by dispatching them or by updating the CIB. */
 final class ActionStarter {
   private final Controller controller;
   private final WorkingCib cib;
   private final long term;
-  private final OperationTimeouts timeouts = new OperationTimeouts();
+  private final Transition transition;
 
-  /** The actions that are not dispatched, because their resource has an unfinished operation. */
-  private final Set<TransitionKey> deferred = new LinkedHashSet<>();
-
-  ActionStarter(Controller controller) {
+  ActionStarter(Controller controller, Transition transition) {
+    this.transition = transition;
     this.controller = controller;
     this.cib = controller.working();
     this.term = controller.identity().term();
   }
 
+  /** Starts all actions that are ready. */
+  void startReady(Step step) {
+    for (List<GraphAction> ready = transition.run().begin();
+        !ready.isEmpty();
+        ready = transition.run().begin()) {
+      ready.forEach(action -> start(action, step));
+    }
+  }
+
   /** Starts an action, and confirms it immediately if it needs no response. */
-  void start(GraphAction action, Step step) {
+  private void start(GraphAction action, Step step) {
     if (action.isPseudo()) {
       if (action.is(Task.MAINTENANCE_NODES)) {
         recordMaintenance(action);
@@ -42,15 +47,12 @@ final class ActionStarter {
       return;
     }
     if (action.isResourceOperation()) {
-      if (!action.is(Task.NOTIFY) && followsUnfinishedOperation(action)) {
-        deferred.add(controller.key(action.id(), 0));
-        expectResponse(action, longestTimeoutMs(action.primitive().id()), step);
-      } else if (isObsolete(action) || erasesActiveHistory(action) || repeatsDemotion(action)) {
-        controller.transition().confirm(action.id());
+      if (isObsolete(action) || erasesActiveHistory(action) || repeatsDemotion(action)) {
+        transition.run().confirm(action.id());
       } else if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
         // Fail the notification at once, because a lost node would never respond. This case arises
         // because an aborted transition still sends its notifications.
-        controller.transition().fail(action.id());
+        transition.run().fail(action.id());
       } else {
         perform(action, step);
       }
@@ -70,44 +72,7 @@ final class ActionStarter {
       case LRM_DELETE -> cib.status().removeResourceHistory(state(action), action.primitive().id());
       default -> step.add(new Effect.Note("skipped unknown action '" + action.key() + "'"));
     }
-    controller.transition().confirm(action.id());
-  }
-
-  /**
-   * Returns whether the node is still running an operation of an earlier transition on the same
-   * resource, usually one of an earlier leader. The scheduler did not know its result, so the
-   * action could fail, as a demote does after a stop. That result causes a new decision.
-   */
-  private boolean followsUnfinishedOperation(GraphAction action) {
-    return history(action).stream()
-        .filter(entry -> entry.isPending() && !entry.isRecurring())
-        .map(HistoryEntry::key)
-        .anyMatch(key -> controller.actionInFlight(key) == null);
-  }
-
-  /** Ends the wait of all deferred actions, because the transition was aborted. */
-  void withdrawDeferred() {
-    for (TransitionKey key : deferred) {
-      if (controller.actionInFlight(key) != null) {
-        controller.transition().fail(key.action());
-      }
-    }
-    deferred.clear();
-  }
-
-  /**
-   * Handles the timeout of a deferred action by clearing the history, so that the resource is
-   * probed. Returns false if the action was dispatched.
-   */
-  boolean expireDeferred(GraphAction action) {
-    if (!deferred.contains(controller.key(action.id(), 0))) {
-      return false;
-    }
-    String resource = action.primitive().id();
-    cib.status().clearOperationHistory(state(action), resource);
-    cib.statusChanged();
-    controller.abortAndDecide(resource + ": no result of an earlier action on " + action.node());
-    return true;
+    transition.run().confirm(action.id());
   }
 
   /**
@@ -130,7 +95,7 @@ final class ActionStarter {
    */
   private boolean erasesActiveHistory(GraphAction action) {
     return action.is(Task.DELETE)
-        && controller.plan().isActive(action.primitive().id(), action.node())
+        && transition.plan().isActive(action.primitive().id(), action.node())
         && history(action).stream().noneMatch(each -> each.hasSucceeded(Task.STOP));
   }
 
@@ -152,9 +117,9 @@ final class ActionStarter {
   }
 
   private void perform(GraphAction action, Step step) {
-    TransitionKey key = controller.key(action.id(), action.expectedExitCode());
+    TransitionKey key = controller.key(transition, action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
-    long longestMs = longestTimeoutMs(request.resource());
+    long longestMs = controller.longestTimeoutMs(request.resource());
     if (cib.isExecutor(action.node()) && longestMs > request.timeoutMs()) {
       request = request.withLongestTimeout(longestMs);
     }
@@ -162,10 +127,10 @@ final class ActionStarter {
     if (deactivates && !cib.isConfigured(request.resource())) {
       request = request.withoutDefinition();
     }
-    controller.records().recordPending(action, key, step.nowSeconds());
+    transition.records().recordPending(action, key, step.nowSeconds());
     step.add(new PerformOperation(key, term, action.receiver(), request));
     if ("true".equals(action.meta().get("op_no_wait"))) {
-      controller.transition().confirm(action.id());
+      transition.run().confirm(action.id());
     } else {
       // A node confirms a delayed recurring operation at once.
       long delayMs = request.recurring() ? 0 : request.startDelayMs();
@@ -176,23 +141,20 @@ final class ActionStarter {
     }
   }
 
-  long longestTimeoutMs(String resource) {
-    return timeouts.longestMs(cib.element(), resource);
-  }
-
   private void fence(GraphAction action, Step step) {
     // The controller does not know the voters, so it allows for the longer wait.
     long watchdogMs =
         controller.watchdogMs(controller.watchdogPromise(action.node()).orElse(null), false);
     FencingRequest request =
         ActionRequestFactory.fencing(action, controller.fencingTimeoutMs(), watchdogMs);
-    step.add(new FenceNode(controller.key(action.id(), 0), term, request));
+    step.add(new FenceNode(controller.key(transition, action.id(), 0), term, request));
     expectResponse(action, request.timeoutMs(), step);
   }
 
   private void expectResponse(GraphAction action, long timeoutMs, Step step) {
+    transition.dispatchedMs().put(action.id(), step.nowMs());
     ControllerTimer timer =
-        new ControllerTimer(Kind.ACTION, term, controller.transitions(), action.id());
+        new ControllerTimer(Kind.ACTION, term, transition.number(), action.id());
     step.add(new SetTimer(timer, timeoutMs + controller.settings().clusterDelayMs()));
   }
 
@@ -208,7 +170,8 @@ final class ActionStarter {
     boolean failed = FailCountAttributes.forget(cib.status(), state(action), resource);
     cib.statusChanged();
     if (failed) {
-      controller.abortAndDecide(resource + ": failure on " + action.node() + " was cleared");
+      controller.abortAndDecide(
+          Trigger.routine(resource + ": failure on " + action.node() + " was cleared"));
     }
   }
 

@@ -12,7 +12,6 @@ import io.rulemaker.controller.Effect.LetLeave;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.Effect.TransitionEnded;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
@@ -21,11 +20,11 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionRun;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,41 +32,40 @@ import org.jspecify.annotations.Nullable;
  * The leader's controller, implemented as a pure state machine (L-12 to L-18): it takes an event
  * and the time, and returns effects. It holds the working CIB, runs the scheduler when the cluster
  * state changes, and executes the resulting transition step by step, aborting it if the state
- * changes again. It uses no clock, threads or I/O, so replay, simulation and the live service run
+ * changes again. It does not wait for running actions: only the {@link WaitingActions} of a new
+ * decision do. It uses no clock, threads or I/O, so replay, simulation and the live service run
  * identical steps.
  *
  * <p>Not thread-safe.
  */
 public final class Controller {
-  private static final String FOLLOW_UP_CAUSE = "policies depend on the completed actions";
-  private static final String UNEXECUTED_ACTIONS_CAUSE =
-      "actions were left unexecuted because of a dependency cycle";
-  private static final String UNEXECUTED_MIGRATION_CAUSE =
-      "a dependency cycle prevents a live migration";
 
   private final Decider decider;
   private final WorkingCib cib;
   private final Identity identity;
   private final EventRecorder history;
-  private final ActionStarter starter;
   private final ResultProcessor results;
   private final EventHandler events;
   private final DecisionTimer timer;
-  private final List<String> causes = new ArrayList<>();
+  private final Transitions transitions;
+
+  /** The reasons for the next decision; empty if none is due. */
+  private final Set<Trigger> causes = new LinkedHashSet<>();
 
   private Settings settings = new Settings(Options.DEFAULT);
   private @Nullable TransitionPlan decision;
   private @Nullable PendingDecision pendingDecision;
-  private @Nullable TransitionRun transition;
-  private @Nullable OperationHistoryWriter records;
+
+  /** The transition of the last decision, until it ends or is superseded. */
+  private @Nullable Transition current;
+
   private final Set<String> leaving = new LinkedHashSet<>();
-  private long transitions;
-  private boolean decisionDue;
+  private long decisions;
 
   /** The number of pauses that have begun and not ended. */
   private int pauses;
 
-  private List<String> lastCauses = List.of();
+  private List<Trigger> lastCauses = List.of();
   private long eventsAtDecision;
 
   /**
@@ -97,7 +95,7 @@ public final class Controller {
   }
 
   /** A pending decision request: when it was made, and the events that caused it. */
-  private record PendingDecision(long atMs, List<String> causes) {}
+  private record PendingDecision(long atMs, List<Trigger> causes) {}
 
   /**
    * Creates the controller of a new leader. It makes no decision before the first event, which is
@@ -111,8 +109,8 @@ public final class Controller {
     this.identity = identity;
     this.cib = new WorkingCib(cib);
     this.history = new EventRecorder(cib, identity.term());
-    this.starter = new ActionStarter(this);
-    this.results = new ResultProcessor(this, starter, policies);
+    this.transitions = new Transitions(this.cib);
+    this.results = new ResultProcessor(this, policies);
     this.events = new EventHandler(this, this.cib, results, history);
     this.timer = new DecisionTimer(identity.term());
   }
@@ -126,10 +124,10 @@ public final class Controller {
   public static Controller resume(
       Decider decider, PolicySet policies, Recording.SegmentBegun from, @Nullable Decision before) {
     Controller controller = new Controller(decider, policies, from.controller(), from.cib());
-    controller.transitions = from.transitions();
+    controller.decisions = from.transitions();
     controller.timer.restore(from.timers());
     controller.results.restore(from.failedFencings());
-    from.causes().forEach(controller::requestDecision);
+    from.causes().stream().map(Trigger::recorded).forEach(controller::requestDecision);
     if (before != null) {
       controller.decision = TransitionPlan.of(before);
       controller.settings = new Settings(before.cluster().options());
@@ -139,7 +137,7 @@ public final class Controller {
 
   /**
    * Returns a checkpoint of this controller's state, for {@link #resume}. May be called only while
-   * no transition is in progress, or from within {@link Decider#decide}.
+   * no action is in flight, and the controller is idle or within {@link Decider#decide}.
    *
    * @param nowMs the time, in ms since the Unix epoch
    */
@@ -148,7 +146,7 @@ public final class Controller {
         nowMs,
         identity,
         cib.element().copy(),
-        transitions,
+        decisions,
         timer.timers(),
         results.failedFencings(),
         List.of(),
@@ -200,7 +198,7 @@ public final class Controller {
 
   /** Returns the longest timeout among the operations of a resource, in ms. */
   public long longestTimeoutMs(String resource) {
-    return starter.longestTimeoutMs(resource);
+    return transitions.longestTimeoutMs(resource);
   }
 
   /**
@@ -223,16 +221,20 @@ public final class Controller {
 
   /** Returns whether no transition is in progress and no decision is due or pending. */
   public boolean idle() {
-    return transition == null && !decisionDue && pendingDecision == null && pauses == 0;
+    return transitions.isEmpty()
+        && !transitions.awaitsInherited()
+        && causes.isEmpty()
+        && pendingDecision == null
+        && pauses == 0;
   }
 
   public boolean decides() {
     return pendingDecision != null;
   }
 
-  /** Returns whether a new decision is due and is waiting only for in-flight actions. */
-  public boolean waits() {
-    return transition != null && decisionDue;
+  /** Returns whether a newer decision than that of an action is due or has been made. */
+  public boolean isOutdated(TransitionKey key) {
+    return !causes.isEmpty() || current == null || key.transition() != decisions;
   }
 
   /** Processes one event and returns its effects. The time is in ms since the Unix epoch. */
@@ -311,14 +313,20 @@ public final class Controller {
       case ACTION -> results.handleTimeout(fired, step);
       case DECIDE -> timer.markBatchDelayElapsed();
       case BACKOFF -> {} // The leader ends the pause in the same step.
-      case RECHECK -> decideIfIdle(fired, "recheck timer expired");
-      case WAKE_UP -> decideIfIdle(fired, "a time condition of a policy changed");
+      case GRACE -> timer.handleGraceTimer(fired, decisions);
+      case INHERITED -> {
+        if (fired.number() == decisions) {
+          transitions.expireInherited().forEach(this::abortAndDecide);
+        }
+      }
+      case RECHECK -> recheck(fired, "recheck timer expired");
+      case WAKE_UP -> recheck(fired, "a time condition of a policy changed");
     }
   }
 
-  private void decideIfIdle(ControllerTimer fired, String cause) {
-    if (timer.isNewest(fired) && transition == null) {
-      requestDecision(cause);
+  private void recheck(ControllerTimer fired, String cause) {
+    if (timer.isNewest(fired)) {
+      requestDecision(Trigger.routine(cause));
     }
   }
 
@@ -326,68 +334,82 @@ public final class Controller {
    * Aborts the transition and requests a new decision because of an external event. Actions that
    * have not started may now be wrong or even harmful (L-16).
    */
-  void abortAndDecide(String cause) {
-    if (transition != null) {
-      transition.abort(Score.INFINITY);
-      starter.withdrawDeferred();
+  void abortAndDecide(Trigger cause) {
+    if (current != null) {
+      current.run().abort(Score.INFINITY);
     }
     requestDecision(cause);
   }
 
-  /**
-   * Leaves the unfinished live migrations to the next decision, because the membership has changed.
-   */
-  void interruptMigrations() {
-    if (transition != null) {
-      transition.setCompletesMigrations(false);
+  /** Leaves the unfinished live migrations from or to some nodes to a later decision. */
+  void interruptMigrations(Predicate<String> nodes) {
+    transitions.all().forEach(each -> each.run().interruptMigrations(nodes));
+  }
+
+  void requestDecision(Trigger cause) {
+    causes.add(cause);
+    if (cause.kind() == Trigger.Kind.URGENT) {
+      timer.endGrace();
     }
   }
 
-  /** Requests a new decision, to be made once no action is in flight. */
-  void requestDecision(String cause) {
-    decisionDue = true;
-    if (!causes.contains(cause)) {
-      causes.add(cause);
+  /** Requests a decision if the last one did not know the result of an action. */
+  void actionEnded(Transition.InFlight ended) {
+    if (!isCurrent(ended.transition())
+        && !ended.run().migrationContinuesAfter(ended.action().id())) {
+      abortAndDecide(Trigger.routine("a running action ended"));
+    }
+    if (!causes.isEmpty() && ended.precedesRecovery()) {
+      timer.endGrace();
     }
   }
 
-  /**
-   * Starts all ready actions. Once the transition is complete, ends it and makes the next decision
-   * if one is due.
-   */
+  private boolean isCurrent(Transition transition) {
+    return current != null && current.number() == transition.number();
+  }
+
+  /** Starts all ready actions, and makes the next decision if one is due. */
   private void advance(Step step) {
     while (true) {
-      if (transition != null) {
-        List<GraphAction> started = transition.begin();
-        started.forEach(action -> starter.start(action, step));
-        if (!started.isEmpty()) {
-          continue;
-        }
-        releaseLeavingNodes(false, step);
-        if (!transition.isComplete()) {
-          return;
-        }
-        if (transition.unblockProbes()) {
-          continue;
-        }
-        end(step);
-      }
+      transitions.all().forEach(each -> execute(each, step));
       if (pendingDecision != null
-          || !decisionDue
+          || causes.isEmpty()
           || pauses > 0
+          || timer.isInGrace(transitions.lastDispatchMs(), decisions, step)
           || !timer.mayDecide(settings, step)) {
         return;
+      }
+      if (current != null) {
+        Transition superseded = current;
+        superseded.run().abort(Score.INFINITY);
+        end(superseded, step);
+        execute(superseded, step);
       }
       decide(step);
     }
   }
 
+  private void execute(Transition transition, Step step) {
+    TransitionRun run = transition.run();
+    do {
+      new ActionStarter(this, transition).startReady(step);
+      if (isCurrent(transition)) {
+        releaseLeavingNodes(transition, false, step);
+      }
+    } while (run.isComplete() && run.unblockProbes());
+    if (run.isComplete()) {
+      transitions.remove(transition);
+      if (isCurrent(transition)) {
+        end(transition, step);
+      }
+    }
+  }
+
   private void decide(Step step) {
-    decisionDue = false;
     pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
     cib.limitExecutorHealth(step.nowSeconds());
-    boolean migrates = !pendingDecision.causes().equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
+    boolean migrates = !pendingDecision.causes().equals(List.of(Trigger.MIGRATION_CYCLE));
     Element input = migrates ? cib.element() : MigrationCycles.withoutMigration(cib.element());
     Decision result = decider.decide(new ClusterSnapshot(input, step.nowSeconds()));
     if (result != null) {
@@ -401,38 +423,46 @@ public final class Controller {
     timer.decided();
     eventsAtDecision = history.count();
     decision = result;
-    settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
-    transitions++;
-    transition =
-        new TransitionRun(
-            ExtraOrderings.addTo(BlockedStarts.removeFrom(decision.graph())), settings.limits());
-    transition.setCompletesMigrations(true);
-    cib.pruneSavedHistories();
-    records =
-        new OperationHistoryWriter(
-            cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));
-    step.add(new Decided(transitions, lastCauses, decision.summary(), transition.actions()));
+    settings = new Settings(new Options(result.properties(), (problem, remedy) -> {}));
+    current = transitions.begin(++decisions, result, settings, step);
+    List<String> texts = lastCauses.stream().map(Trigger::text).distinct().toList();
+    step.add(new Decided(decisions, texts, result.summary(), current.run().actions()));
+    if (transitions.awaitsInherited()) {
+      var overdue =
+          new ControllerTimer(ControllerTimer.Kind.INHERITED, identity.term(), decisions, 0);
+      step.add(
+          new Effect.SetTimer(
+              overdue, transitions.inheritedTimeoutMs() + settings.clusterDelayMs()));
+    }
+    if (current.run().actions() > 0
+        && (result.recheckAt() > step.nowSeconds() || result.wakeUpAt() > 0)) {
+      timer.scheduleRecheck(settings, result, step);
+    }
   }
 
-  private void end(Step step) {
-    TransitionEnded ended = new TransitionEnded(transitions, transition().outcome());
-    if (ended.outcome() == TransitionRun.Outcome.TERMINATED) {
-      handleUnexecutedActions(transition().deadlockedActions(), step);
-    }
-    if (ended.outcome() == TransitionRun.Outcome.COMPLETE) {
-      history.transitionCompleted(
-          plan().resourceNames(),
-          node -> plan().node(node) != null,
-          settings.options().eventHistoryMax);
-      if (!decisionDue && needsFollowUp()) {
-        requestDecision(FOLLOW_UP_CAUSE);
+  private void end(Transition transition, Step step) {
+    TransitionRun.Outcome outcome = transition.run().outcome();
+    boolean last = transitions.isEmpty() && transition.waiting().blockers().isEmpty();
+    if (outcome == TransitionRun.Outcome.TERMINATED) {
+      handleUnexecutedActions(transition.run().deadlockedActions(), step);
+    } else if (outcome == TransitionRun.Outcome.COMPLETE) {
+      if (last) {
+        history.transitionCompleted(
+            plan().resourceNames(),
+            node -> plan().node(node) != null,
+            settings.options().eventHistoryMax);
+      } else {
+        outcome = TransitionRun.Outcome.WAITING;
+      }
+      if (causes.isEmpty() && needsFollowUp(transition.run())) {
+        requestDecision(Trigger.FOLLOW_UP);
       }
     }
-    releaseLeavingNodes(true, step);
+    releaseLeavingNodes(transition, last, step);
     leaving.clear();
-    transition = null;
-    step.add(ended);
-    if (!decisionDue) {
+    current = null;
+    step.add(new TransitionEnded(decisions, outcome));
+    if (causes.isEmpty()) {
       timer.scheduleRecheck(settings, decision, step);
     }
   }
@@ -441,8 +471,8 @@ public final class Controller {
    * Returns whether the actions may have changed what policies conclude. Only new events justify a
    * second follow-up, because an action that recurs in every transition would cause a loop.
    */
-  private boolean needsFollowUp() {
-    boolean acted = transition().actions() > 0 && !lastCauses.contains(FOLLOW_UP_CAUSE);
+  private boolean needsFollowUp(TransitionRun run) {
+    boolean acted = run.actions() > 0 && !lastCauses.contains(Trigger.FOLLOW_UP);
     return (plan().timeDependent() || plan().placementDependent())
         && (acted || history.count() > eventsAtDecision);
   }
@@ -457,34 +487,33 @@ public final class Controller {
     if (actions.isEmpty()) {
       return;
     }
-    boolean isRetryWithoutMigration = lastCauses.equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
-    if (!isRetryWithoutMigration && !lastCauses.equals(List.of(UNEXECUTED_ACTIONS_CAUSE))) {
-      requestDecision(UNEXECUTED_ACTIONS_CAUSE);
+    boolean isRetryWithoutMigration = lastCauses.equals(List.of(Trigger.MIGRATION_CYCLE));
+    if (!isRetryWithoutMigration && !lastCauses.equals(List.of(Trigger.CYCLE))) {
+      requestDecision(Trigger.CYCLE);
       return;
     }
     if (!isRetryWithoutMigration && actions.stream().anyMatch(each -> each.is(Task.MIGRATE_TO))) {
-      requestDecision(UNEXECUTED_MIGRATION_CAUSE);
+      requestDecision(Trigger.MIGRATION_CYCLE);
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
     step.add(new Note("skipped actions that a dependency cycle prevents from running: " + names));
   }
 
-  TransitionKey key(int action, int targetRc) {
-    return new TransitionKey(action, transitions, targetRc, identity.id());
+  TransitionKey key(Transition transition, int action, int targetRc) {
+    return new TransitionKey(action, transition.number(), targetRc, identity.id());
   }
 
-  /** Returns whether the current transition is still waiting for the result of an action. */
+  /** Returns whether a transition is still waiting for the result of an action. */
   public boolean isAwaitingResult(@Nullable TransitionKey key) {
     return actionInFlight(key) != null;
   }
 
-  /** Returns the in-flight action of the current transition that has the given key, or null. */
-  @Nullable GraphAction actionInFlight(@Nullable TransitionKey key) {
-    if (transition == null || key == null || key.transition() != transitions) {
-      return null;
-    }
-    return key.controller().equals(identity.id()) ? transition.underWay(key.action()) : null;
+  /** Returns the in-flight action that has the given key, or null. */
+  Transition.@Nullable InFlight actionInFlight(@Nullable TransitionKey key) {
+    return key != null && key.controller().equals(identity.id())
+        ? transitions.find(key.transition(), key.action())
+        : null;
   }
 
   /** Allows a node to leave as soon as no action is in flight on it. */
@@ -503,14 +532,14 @@ public final class Controller {
    * active on two nodes. The leader's own node leaves last, because it must execute the rest of the
    * transition.
    */
-  private void releaseLeavingNodes(boolean atEnd, Step step) {
+  private void releaseLeavingNodes(Transition transition, boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {
-      if (transition().hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
+      if (transition.run().hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
         leaving.remove(node);
         history.nodeLeft(node);
         cib.nodeState(node).setExpected(NodeState.Phase.DOWN);
         cib.statusChanged();
-        step.add(new LetLeave(key(0, 0), identity.term(), node));
+        step.add(new LetLeave(key(transition, 0, 0), identity.term(), node));
       }
     }
   }
@@ -531,22 +560,12 @@ public final class Controller {
     return settings;
   }
 
-  /** Returns the number of transitions so far, including the current one. */
-  long transitions() {
+  Transitions transitions() {
     return transitions;
   }
 
+  /** Returns whether any action of this controller is in flight. */
   public boolean isInTransition() {
-    return transition != null;
-  }
-
-  /** Returns the current transition, which must exist. */
-  TransitionRun transition() {
-    return requireNonNull(transition);
-  }
-
-  /** Returns the history writer of the current transition. */
-  OperationHistoryWriter records() {
-    return requireNonNull(records);
+    return !transitions.isEmpty();
   }
 }

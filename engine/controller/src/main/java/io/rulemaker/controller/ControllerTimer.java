@@ -31,6 +31,10 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     RECHECK,
     /** A time condition of a custom policy is due to change its value. */
     WAKE_UP,
+    /** A decision has waited long enough for recently dispatched actions. */
+    GRACE,
+    /** The results of the operations that an earlier leader dispatched are overdue. */
+    INHERITED,
     /** The pause in a decision loop has elapsed. */
     BACKOFF
   }

@@ -15,7 +15,17 @@ final class DecisionTimer {
 
   private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
+  /** How long after the dispatch of an action a routine decision waits for its result, in ms. */
+  private static final long GRACE_MS = 1_500;
+
+  private enum Grace {
+    UNUSED,
+    RUNNING,
+    OVER
+  }
+
   private final long term;
+  private Grace grace = Grace.UNUSED;
   private long timers;
   private boolean batching;
   private boolean batchDelayElapsed;
@@ -51,6 +61,33 @@ final class DecisionTimer {
     return allowed;
   }
 
+  /**
+   * Returns whether a due decision waits for recently dispatched actions, so that one decision
+   * covers the results of parallel probes and the attributes that agents set. It waits at most
+   * once.
+   */
+  boolean isInGrace(long lastDispatchMs, long transition, Step step) {
+    long remainingMs = Math.min(GRACE_MS, lastDispatchMs + GRACE_MS - step.nowMs());
+    if (lastDispatchMs == 0 || remainingMs <= 0 || grace == Grace.OVER) {
+      return false;
+    }
+    if (grace == Grace.UNUSED) {
+      grace = Grace.RUNNING;
+      step.add(new SetTimer(new ControllerTimer(Kind.GRACE, term, transition, 0), remainingMs));
+    }
+    return true;
+  }
+
+  void handleGraceTimer(ControllerTimer timer, long transition) {
+    if (timer.number() == transition) {
+      endGrace();
+    }
+  }
+
+  void endGrace() {
+    grace = Grace.OVER;
+  }
+
   void markBatchDelayElapsed() {
     batching = false;
     batchDelayElapsed = true;
@@ -63,6 +100,7 @@ final class DecisionTimer {
   /** Resets the retry backoff after a successful decision. */
   void decided() {
     failedDecisions = 0;
+    grace = Grace.UNUSED;
   }
 
   boolean needsDecisionRetry() {
@@ -79,7 +117,7 @@ final class DecisionTimer {
     failedDecisions++;
   }
 
-  /** Sets a timer to re-evaluate the time-based rules of an idle cluster. */
+  /** Sets a timer to re-evaluate the time-based rules. */
   void scheduleRecheck(Settings settings, @Nullable TransitionPlan last, Step step) {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }

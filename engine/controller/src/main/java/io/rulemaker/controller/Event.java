@@ -138,6 +138,9 @@ public sealed interface Event extends Message {
    */
   record ConfigurationChanged(Element configuration, String what, String origin, long adminEpoch)
       implements Event {
+    /** The origin of the changes that the leader makes itself. */
+    public static final String LEADER = "rulemaker";
+
     public ConfigurationChanged {
       Require.present(configuration, "configuration");
     }

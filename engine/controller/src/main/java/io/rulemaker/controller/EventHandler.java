@@ -32,10 +32,10 @@ record EventHandler(
       setAttribute(e);
     } else if (event instanceof Event.TicketChanged e) {
       cib.setTicket(e, step.nowSeconds());
-      controller.abortAndDecide(DecisionCauses.of(e));
+      controller.abortAndDecide(Trigger.urgent(DecisionCauses.of(e)));
     } else if (event instanceof Event.HistoryCleared e) {
       cib.clearHistory(e);
-      controller.abortAndDecide(DecisionCauses.of(e));
+      controller.abortAndDecide(Trigger.urgent(DecisionCauses.of(e)));
     } else if (event instanceof Event.FailureReported e) {
       reportFailure(e, step);
     } else if (event instanceof Event.OperationFinished e) {
@@ -47,14 +47,15 @@ record EventHandler(
       Holder.write(cib.element(), Holder.REPORTED, e.holders());
       cib.statusChanged();
       if (e.unblocked()) {
-        controller.requestDecision("a blocked resource is no longer held by another node");
+        controller.requestDecision(
+            Trigger.routine("a blocked resource is no longer held by another node"));
       }
     } else if (event instanceof Event.DispatchResumed) {
-      controller.requestDecision("skipped actions can be dispatched now");
+      controller.requestDecision(Trigger.routine("skipped actions can be dispatched now"));
     } else if (event instanceof Event.ClockStepped) {
-      controller.abortAndDecide("the system clock changed");
+      controller.abortAndDecide(Trigger.urgent("the system clock changed"));
     } else if (event instanceof Event.PoliciesChanged) {
-      controller.abortAndDecide("the active policies changed");
+      controller.abortAndDecide(Trigger.urgent("the active policies changed"));
     }
   }
 
@@ -65,7 +66,8 @@ record EventHandler(
         && decision != null
         && decision.noQuorumPolicy() == QuorumPolicy.FENCE
         && cib.setQuorumPanic(false)) {
-      controller.abortAndDecide("fencing failed without quorum, so resources are stopped instead");
+      controller.abortAndDecide(
+          Trigger.urgent("fencing failed without quorum, so resources are stopped instead"));
     }
   }
 
@@ -74,7 +76,7 @@ record EventHandler(
     if (OperationHistoryWriter.recordReportedFailure(cib, event, step.nowSeconds())) {
       history.operationFailed(
           event.resource(), event.node(), Task.ASYNCMON.toString(), new Failure(ExitCode.ERROR));
-      controller.abortAndDecide("a " + what + " was reported");
+      controller.abortAndDecide(Trigger.urgent("a " + what + " was reported"));
     } else {
       step.add(new Note("ignored a reported " + what + ": the resource has no history there"));
     }
@@ -92,30 +94,32 @@ record EventHandler(
       results.abandon(node);
       history.nodeLost(node);
       cib.markNodeLost(node);
-      controller.abortAndDecide(node + " was lost");
+      controller.abortAndDecide(Trigger.urgent(node + " was lost"));
     }
     for (String node : event.left()) {
       results.abandon(node);
       history.nodeLeft(node);
       cib.markNodeLeft(node);
-      controller.abortAndDecide(node + " left");
+      controller.abortAndDecide(Trigger.routine(node + " left"));
     }
     for (String node : event.joined()) {
       results.abandon(node);
       cib.nodeState(node).setExecutor(event.executors().contains(node));
       boolean joined = join(node, event.historyOf(node), step);
       boolean voted = !joined && event.joined().contains(event.leader());
-      controller.abortAndDecide(voted ? event.leader() + BECAME_LEADER : node + " joined");
+      controller.abortAndDecide(
+          Trigger.routine(voted ? event.leader() + BECAME_LEADER : node + " joined"));
     }
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
-      controller.abortAndDecide(event.leader() + BECAME_LEADER);
+      controller.abortAndDecide(Trigger.routine(event.leader() + BECAME_LEADER));
     }
     if (quorumChanged) {
-      controller.interruptMigrations();
+      controller.interruptMigrations(node -> true);
       // Shutting down a cluster must not fence its last nodes.
       boolean graceful = event.lost().isEmpty() && !event.left().isEmpty();
       cib.setQuorumPanic(!event.quorate() && !graceful);
-      controller.abortAndDecide(Event.MembershipChanged.quorumText(event.quorate()));
+      controller.abortAndDecide(
+          Trigger.urgent(Event.MembershipChanged.quorumText(event.quorate())));
     }
   }
 
@@ -138,7 +142,7 @@ record EventHandler(
       return;
     }
     cib.setAttribute(node, "shutdown", Long.toString(step.nowSeconds()));
-    controller.abortAndDecide(node + " requested shutdown");
+    controller.abortAndDecide(Trigger.urgent(node + " requested shutdown"));
   }
 
   private void configure(Event.ConfigurationChanged event, Step step) {
@@ -148,7 +152,8 @@ record EventHandler(
       step.add(new Note("the new configuration was rejected: " + e.getMessage()));
       return;
     }
-    controller.abortAndDecide(event.what());
+    boolean own = Event.ConfigurationChanged.LEADER.equals(event.origin());
+    controller.abortAndDecide(own ? Trigger.routine(event.what()) : Trigger.urgent(event.what()));
   }
 
   private void setAttribute(Event.AttributeChanged event) {
@@ -161,7 +166,7 @@ record EventHandler(
     cib.setAttribute(event);
     // Attributes of a node that has left do not affect the decision.
     if (!event.forAgents() && !cib.expectedDown(event.node())) {
-      controller.abortAndDecide(DecisionCauses.of(event));
+      controller.abortAndDecide(Trigger.routine(DecisionCauses.of(event)));
     }
   }
 }

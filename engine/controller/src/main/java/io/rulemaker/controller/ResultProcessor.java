@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.Transition.InFlight;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -18,14 +19,14 @@ import java.util.Map;
 /** Processes the results of operations and fencing actions (L-14, L-15, L-18). */
 final class ResultProcessor {
   private final Controller controller;
-  private final ActionStarter starter;
+
   private final WorkingCib cib;
   private final FailCountAttributes failures;
   private final Map<String, Integer> failedFencings = new HashMap<>();
 
-  ResultProcessor(Controller controller, ActionStarter starter, PolicySet policies) {
+  ResultProcessor(Controller controller, PolicySet policies) {
     this.controller = controller;
-    this.starter = starter;
+
     this.cib = controller.working();
     this.failures = new FailCountAttributes(policies);
   }
@@ -40,12 +41,13 @@ final class ResultProcessor {
   }
 
   void handleOperation(OperationFinished event, Step step) {
-    GraphAction action = controller.actionInFlight(event.key());
+    InFlight running = controller.actionInFlight(event.key());
     // Keys are predictable, so a node must not be able to complete the action of another node.
-    if (action != null
-        && action.isResourceOperation()
-        && event.request().node().equals(action.node())) {
-      handleResult(action, event, step);
+    if (running != null
+        && running.action().isResourceOperation()
+        && event.request().node().equals(running.action().node())) {
+      handleResult(running, event, step);
+      controller.actionEnded(running);
     } else {
       handleUnsolicitedResult(expectingFinding(event), step);
     }
@@ -65,46 +67,50 @@ final class ResultProcessor {
     return new OperationFinished(expected, event.node(), event.request(), result);
   }
 
-  private void handleResult(GraphAction action, OperationFinished event, Step step) {
+  private void handleResult(InFlight running, OperationFinished event, Step step) {
+    GraphAction action = running.action();
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
       OperationHistoryWriter.recordRejected(cib, event);
       if (result.equals(OperationResult.refused()) || result.equals(OperationResult.expired())) {
-        controller.transition().block(action.id());
+        running.run().block(action.id());
         return;
       }
-      controller.transition().fail(action.id());
+      running.run().fail(action.id());
       // Any other rejection means that the node is leaving or follows a newer leader. A retry would
       // be rejected too, so wait for the event that reports the change.
       if (result.equals(OperationResult.missed())) {
-        controller.requestDecision(DecisionCauses.of(request, result));
+        controller.requestDecision(triggerOf(event));
       }
       return;
     }
     if (action.is(Task.DELETE) && hasRecordedFailure(request)) {
       // The failure may be what keeps the resource stopped.
       controller.requestDecision(
-          "the failure of " + request.resource() + " on " + request.node() + " was cleared");
+          Trigger.routine(
+              "the failure of " + request.resource() + " on " + request.node() + " was cleared"));
     }
-    controller.records().recordResult(action, event, step.nowSeconds());
+    running.transition().records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
     if (action.is(Task.CANCEL) && cib.operations(request).isEmpty()) {
       // After a refresh, the monitor may have been the only evidence that the resource is active.
-      controller.requestDecision(request.resource() + " has no history on " + request.node());
+      controller.requestDecision(
+          Trigger.routine(request.resource() + " has no history on " + request.node()));
     }
-    if (MigrationOrder.probesTarget(cib.status(), request)) {
+    if (running.transition().waiting().endsMigration(action)
+        || MigrationOrder.probesTarget(cib.status(), request)) {
       // Even the expected result can show that the migration has failed (ST-37).
-      controller.requestDecision(DecisionCauses.of(request, result));
+      controller.requestDecision(triggerOf(event));
     }
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
-      controller.transition().confirm(action.id());
+      running.run().confirm(action.id());
       return;
     }
     countFailure(request, /* repeated= */ false, step);
-    controller.transition().fail(action.id());
-    controller.requestDecision(DecisionCauses.of(request, result));
+    running.run().fail(action.id());
+    controller.requestDecision(triggerOf(event));
   }
 
   /**
@@ -164,59 +170,72 @@ final class ResultProcessor {
     if (request.probes()) {
       controller.postponeLeave(request.node()); // The resource may have to be stopped first.
     }
-    controller.abortAndDecide(DecisionCauses.of(request, event.result()));
+    controller.abortAndDecide(triggerOf(event));
+  }
+
+  /** A probe that finds its resource active has not failed. */
+  private static Trigger triggerOf(OperationFinished event) {
+    OperationResult result = event.result();
+    boolean failed =
+        event.request().probes()
+            ? OperationHistoryWriter.isProbeFailure(result.exitCode())
+            : !OperationHistoryWriter.isExpectedResult(event.key().targetRc(), result);
+    String text = DecisionCauses.of(event.request(), result);
+    return failed && !wasRejected(result) ? Trigger.urgent(text) : Trigger.routine(text);
   }
 
   /** Handles an action whose result did not arrive in time. */
   void handleTimeout(ControllerTimer timer, Step step) {
-    if (!controller.isInTransition() || controller.transitions() != timer.number()) {
+    InFlight running = controller.transitions().find(timer.number(), timer.action());
+    if (running == null) {
       return;
     }
-    GraphAction action = controller.transition().underWay(timer.action());
-    if (action == null || starter.expireDeferred(action)) {
-      return; // No result is outstanding.
-    }
+    GraphAction action = running.action();
     if (action.isFencing()) {
-      FencingResult timedOut =
-          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null);
-      fencingFailed(action, timedOut, step);
-      return;
+      fencingFailed(
+          running,
+          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null),
+          step);
+    } else {
+      OperationResult timedOut =
+          OperationResult.failed(
+              ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.receiver());
+      TransitionKey key =
+          controller.key(running.transition(), action.id(), action.expectedExitCode());
+      OperationRequest request = ActionRequestFactory.operation(action);
+      handleResult(running, new OperationFinished(key, action.receiver(), request, timedOut), step);
     }
-    OperationResult timedOut =
-        OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.receiver());
-    TransitionKey key = controller.key(action.id(), action.expectedExitCode());
-    OperationRequest request = ActionRequestFactory.operation(action);
-    handleResult(action, new OperationFinished(key, action.receiver(), request, timedOut), step);
+    controller.actionEnded(running);
   }
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
   void abandon(String node) {
-    controller.interruptMigrations();
-    if (!controller.isInTransition()) {
-      return;
-    }
-    for (GraphAction action : controller.transition().underWay()) {
-      boolean affected =
-          action.isResourceOperation()
-              && (node.equals(action.node()) || node.equals(action.receiver()));
-      if (affected) {
-        controller.transition().fail(action.id());
+    controller.interruptMigrations(node::equals);
+    for (Transition transition : controller.transitions().all()) {
+      for (GraphAction action : transition.run().underWay()) {
+        if (action.isResourceOperation()
+            && (node.equals(action.node()) || node.equals(action.receiver()))) {
+          transition.run().fail(action.id());
+          controller.actionEnded(new InFlight(transition, action));
+        }
       }
     }
   }
 
   void handleFencing(FencingFinished event, Step step) {
-    GraphAction action = controller.actionInFlight(event.key());
-    if (action == null) {
+    InFlight running = controller.actionInFlight(event.key());
+    if (running == null) {
       handleExternalFencing(event);
-    } else if (event.result().succeeded()) {
-      failedFencings.remove(action.node());
-      recordFencing(action, step);
-      controller.transition().confirm(action.id());
-    } else {
-      fencingFailed(action, event.result(), step);
+      return;
     }
+    if (event.result().succeeded()) {
+      failedFencings.remove(running.action().node());
+      recordFencing(running.action(), step);
+      running.run().confirm(running.action().id());
+    } else {
+      fencingFailed(running, event.result(), step);
+    }
+    controller.actionEnded(running);
   }
 
   private void handleExternalFencing(FencingFinished event) {
@@ -225,7 +244,7 @@ final class ResultProcessor {
       abandon(target);
       controller.history().nodeFenced(target);
       cib.markNodeDown(cib.nodeState(target));
-      controller.abortAndDecide(target + " was fenced");
+      controller.abortAndDecide(Trigger.urgent(target + " was fenced"));
     }
   }
 
@@ -237,25 +256,29 @@ final class ResultProcessor {
       cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
       return;
     }
+    if (controller.transitions().awaitsInherited()) {
+      controller.requestDecision(Trigger.urgent(action.node() + " was fenced"));
+    }
     abandon(action.node());
     controller.history().nodeFenced(action.node());
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
   }
 
-  private void fencingFailed(GraphAction action, FencingResult result, Step step) {
+  private void fencingFailed(InFlight running, FencingResult result, Step step) {
+    GraphAction action = running.action();
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
     boolean retryable =
         result.outcome() == FencingResult.Outcome.FAILED || result.canceledByRejoin();
     String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
     String text = "fencing of " + action.node() + ended + result.reason();
     if (retryable && attempts < controller.settings().maxFencingAttempts()) {
-      controller.transition().fail(action.id());
-      controller.requestDecision(text);
+      running.run().fail(action.id());
+      controller.requestDecision(Trigger.urgent(text));
     } else {
       // No new decision follows, so aborting would leave unrelated work, such as a stop,
       // unfinished.
-      controller.transition().giveUp(action.id());
+      running.run().giveUp(action.id());
       step.add(new Effect.Note(text + "; it is not retried until the next decision"));
       failedFencings.remove(action.node());
     }

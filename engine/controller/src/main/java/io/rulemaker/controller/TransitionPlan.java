@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TransitionPlan(
     TransitionGraph graph,
+    Dependencies dependencies,
     List<String> summary,
     Map<String, String> properties,
     boolean fencingEnabled,
@@ -96,6 +97,7 @@ public record TransitionPlan(
     TimeDependence dependence = TimeDependence.of(cluster.policies);
     return new TransitionPlan(
         decision.graph(),
+        Dependencies.of(cluster),
         decision.summary().lines(),
         cluster.options().texts,
         cluster.options().fencingEnabled,

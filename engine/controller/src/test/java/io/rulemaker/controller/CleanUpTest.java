@@ -9,6 +9,8 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.HistoryEntry;
+import io.rulemaker.controller.status.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,7 +90,10 @@ class CleanUpTest extends ControllerSteps {
     step(new Event.HistoryCleared(null, null, false));
 
     assertTrue(status().contains("operation_key=\"db_start_0\""), status());
-    assertFalse(status().contains("operation_key=\"db_monitor_0\""), status());
+    assertEquals(
+        List.of(true),
+        NodeState.of(controller.cib(), "n2").operations("db").map(HistoryEntry::isPending).toList(),
+        "n2 is probed again");
   }
 
   @Test

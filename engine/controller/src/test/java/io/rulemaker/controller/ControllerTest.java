@@ -262,17 +262,19 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void configurationChangeAbortsTransitionOnceInFlightActionsFinish() {
+  void configurationChangeIsDecidedAtOnceAndAgainAfterTheRunningActions() {
     cluster(false);
     CibVersion before = CibVersion.of(controller.cib());
     Element configuration = controller.cib().child("configuration").copy();
     Effects effects = step(new Event.ConfigurationChanged(configuration, "something new", "root"));
     assertEquals(before.epoch() + 1, CibVersion.of(controller.cib()).epoch());
-    assertEquals(List.of(), effects.of(Effect.Decided.class), "in-flight actions are awaited");
+    assertEquals(Outcome.ABORTED, effects.of(Effect.TransitionEnded.class).get(0).outcome());
+    assertEquals(List.of("something new"), effects.of(Effect.Decided.class).get(0).causes());
+    assertEquals(List.of(), effects.of(PerformOperation.class), "the start waits for the probes");
     answer(open.get(0), expected(open.get(0)));
     Effects last = answer(open.get(0), expected(open.get(0)));
-    assertEquals(Outcome.ABORTED, last.of(Effect.TransitionEnded.class).get(0).outcome());
-    assertEquals(List.of("something new"), last.of(Effect.Decided.class).get(0).causes());
+    assertEquals(List.of("a running action ended"), last.of(Effect.Decided.class).get(0).causes());
+    assertEquals(List.of(open("start", "db")), last.of(PerformOperation.class));
   }
 
   @Test

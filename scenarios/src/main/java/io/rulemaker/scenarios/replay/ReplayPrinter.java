@@ -114,9 +114,11 @@ public final class ReplayPrinter implements ReplayListener {
   public void ended(long timeMs, Effect.TransitionEnded ending) {
     if (ending.outcome() != Outcome.COMPLETE) {
       String text =
-          ending.outcome() == Outcome.ABORTED
-              ? "aborted by a change or failure"
-              : "incomplete: the remaining actions are blocked";
+          switch (ending.outcome()) {
+            case ABORTED -> "aborted by a change or failure";
+            case WAITING -> "waits for the actions of an earlier decision";
+            default -> "incomplete: the remaining actions are blocked";
+          };
       line(timeMs, "decision " + decisions, text);
     }
   }

@@ -1,10 +1,12 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.simulator.InvariantViolation;
@@ -12,6 +14,7 @@ import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks that a leader sends no action before what must precede it. */
 final class DispatchChecker implements Watcher {
@@ -36,6 +40,9 @@ final class DispatchChecker implements Watcher {
   /** The starts and stops that members have accepted and not finished. */
   private final Map<Effect.PerformOperation, SimulatedService> unfinished = new LinkedHashMap<>();
 
+  /** The number of the last decision of each leader. */
+  private final Map<SimulatedService, Long> decisions = new HashMap<>();
+
   DispatchChecker(VirtualCluster cluster) {
     this.cluster = cluster;
   }
@@ -49,6 +56,13 @@ final class DispatchChecker implements Watcher {
         && local.event() instanceof Event.OperationFinished end) {
       inFlight.removeIf(each -> each.key().equals(end.key()));
       unfinished.keySet().removeIf(each -> each.key().equals(end.key()));
+    }
+  }
+
+  @Override
+  public void onEffect(SimulatedService service, Effect effect) {
+    if (effect instanceof Effect.Decided decided) {
+      decisions.put(service, decided.transition());
     }
   }
 
@@ -75,8 +89,9 @@ final class DispatchChecker implements Watcher {
       throw violation(leader, action, "that executor had registered");
     }
     checkOrdering(leader, action);
-    if (!action.request().probes() && !action.request().is(Task.NOTIFY)) {
-      checkEarlierTerms(leader, action);
+    if (action.key().transition() == decisions.getOrDefault(leader, -1L)
+        && !action.request().is(Task.NOTIFY)) {
+      checkEarlierDecisions(leader, action);
     }
   }
 
@@ -105,24 +120,57 @@ final class DispatchChecker implements Watcher {
     }
   }
 
-  /** A cleanup makes the leader forget an action, so only those in its status count. */
-  private void checkEarlierTerms(SimulatedService leader, Effect.PerformOperation action) {
+  /** Checks that no action overtakes a running one on which it depends. */
+  private void checkEarlierDecisions(SimulatedService leader, Effect.PerformOperation action) {
     unfinished.forEach(
         (earlier, service) -> {
-          if (earlier.term() < action.term()
+          if ((earlier.term() < action.term()
+                  || earlier.key().transition() < action.key().transition())
               && service.alive()
-              && earlier.node().equals(action.node())
-              && isSameResource(earlier, action)
               && leader.lastInput() != null
-              && leader.lastInput().cib().descendants("lrm_rsc_op").stream()
-                  .anyMatch(
-                      entry ->
-                          earlier.key().toString().equals(entry.get("transition-key"))
-                              && "-1".equals(entry.get("op-status")))) {
+              && isPending(leader.lastInput().cib(), earlier)
+              && dependsOn(leader.lastInput().cib(), action, earlier)) {
             throw violation(
-                leader, action, earlier.request().key() + " of an earlier leader had finished");
+                leader, action, earlier.request().key() + " of an earlier decision had finished");
           }
         });
+  }
+
+  /** A cleanup makes the next leader forget an action, so only those in the status count. */
+  private static boolean isPending(Element cib, Effect.PerformOperation action) {
+    NodeState state = NodeState.of(cib, action.node());
+    return state.hasJoined()
+        && state
+            .operations(action.request().resource())
+            .anyMatch(
+                entry -> entry.isPending() && entry.keyText().equals(action.key().toString()));
+  }
+
+  /** Reads the direct dependencies from the configuration, independently of the scheduler. */
+  private static boolean dependsOn(
+      Element cib, Effect.PerformOperation action, Effect.PerformOperation earlier) {
+    boolean sameNode = earlier.node().equals(action.node());
+    if (!sameNode
+        && Stream.of(action, earlier)
+            .anyMatch(each -> each.request().meta().containsKey("clone_max"))) {
+      return false;
+    }
+    if (isSameResource(action, earlier)) {
+      return sameNode || changesState(action);
+    }
+    List<String> both = List.of(action.request().resource(), earlier.request().resource());
+    return changesState(action)
+        && cib.child("configuration").findAll(any -> true).stream()
+            .anyMatch(each -> related(each).containsAll(both));
+  }
+
+  private static List<String> related(Element element) {
+    if (element.is("group")) {
+      return element.children("primitive").stream().map(Element::id).toList();
+    }
+    return Stream.of("first", "then", "rsc", "with-rsc")
+        .map(name -> element.get(name, ""))
+        .toList();
   }
 
   private static boolean isSameResource(

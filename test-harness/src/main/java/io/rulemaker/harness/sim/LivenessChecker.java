@@ -126,7 +126,7 @@ final class LivenessChecker implements Watcher {
       // healthy member is no longer a violation.
       forbidsDisruption = false;
     }
-    if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
+    if (request.task().equals("stop") && resources.contains(request.resource())) {
       handleDisruption(node, "stopped " + request.resource());
     }
   }

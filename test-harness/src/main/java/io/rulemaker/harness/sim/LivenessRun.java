@@ -1,9 +1,12 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.harness.sim.HostFault.Kind;
+import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.CibQueries;
@@ -36,6 +39,9 @@ public final class LivenessRun {
     DISABLED
   }
 
+  /** A resource on which nothing depends. Its restart outlasts the run. */
+  private static final String SLOW = "slow";
+
   private final long seed;
   private final RandomChoices random;
   private final Fencing fencing;
@@ -62,6 +68,7 @@ public final class LivenessRun {
     this.timeout = RandomSettings.initialTimeout(random);
     this.cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
+    addSlowResource();
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
     this.cluster =
@@ -137,6 +144,9 @@ public final class LivenessRun {
     if (recovery) {
       injectTransientFaults();
     }
+    if (random.percent(50)) {
+      restartSlowResource();
+    }
     boolean slowCore = !recovery && random.percent(25);
     if (slowCore) {
       long writeMs = timeout.ms() * random.between(50, 150) / 100;
@@ -156,6 +166,34 @@ public final class LivenessRun {
       cluster.time().after(random.between(0, withinMs), inject);
     }
     liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
+  }
+
+  private void addSlowResource() {
+    cib.child("configuration")
+        .child("resources")
+        .add("primitive", SLOW)
+        .set("class", "ocf")
+        .set("provider", "sim")
+        .set("type", "Dummy")
+        .getOrCreateChild("operations")
+        .add("op", "slow-start")
+        .set("name", "start")
+        .set("interval", "0")
+        .set("timeout", "2h");
+  }
+
+  /** A recovery that waits for this unrelated start exceeds the acceptable outage. */
+  private void restartSlowResource() {
+    history.add("an unrelated start takes an hour");
+    cluster.faultRates().extraMs =
+        request -> request.resource().equals(SLOW) && request.is(Task.START) ? 3_600_000 : 0;
+    for (String node : cluster.actualState().nodesOf(SLOW)) {
+      if (core.get(0).serves()) {
+        core.get(0)
+            .service()
+            .ask(new Command.SubmitEvent(new Event.FailureReported(SLOW, node)), reply -> {});
+      }
+    }
   }
 
   /** Injects faults into random members, and then repairs the faults of the core members. */

@@ -22,7 +22,7 @@ enum RunOption {
   /** How long each write takes on all disks. It is less than the shortest lease. */
   DISK_LATENCY_MS(Scope.ENVIRONMENT, 25, "100 200 400"),
   /** How much longer than usual the agents of the last member take during the faults. */
-  AGENT_LATENCY_MS(Scope.ENVIRONMENT, 20, "2000 6000"),
+  AGENT_LATENCY_MS(Scope.ENVIRONMENT, 30, "2000 6000 9000"),
   MESSAGE_LOSS_PERMILLE(Scope.ENVIRONMENT, 10, "5 20 50"),
   DUPLICATES_PERMILLE(Scope.ENVIRONMENT, 15, "10 100"),
   /** Whether a service moves at {@code migrate_from} instead of {@code migrate_to}. */

@@ -1,6 +1,9 @@
 package io.rulemaker.membership.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect;
@@ -248,23 +251,31 @@ final class ActionDispatcher {
   /** Resubmits the deferred actions that are ready, or that a new decision makes obsolete. */
   void releaseDeferred() {
     List<Effect> due =
-        deferred.stream().filter(each -> control.controller().waits() || isReady(each)).toList();
+        deferred.stream()
+            .filter(each -> control.controller().isOutdated(keyOf(each)) || isReady(each))
+            .toList();
     deferred.removeAll(Set.copyOf(due));
     due.forEach(action -> term.whenLeaseValid(new LeaderWork.SendAction(action)));
+  }
+
+  private static TransitionKey keyOf(Effect effect) {
+    return effect instanceof FenceNode fencing
+        ? requireNonNull(fencing.key())
+        : ((PerformOperation) effect).key();
   }
 
   /** Subjects a deferred action to all checks again, unless a new decision is due. */
   void sendIfAwaited(Effect effect) {
     Controller controller = control.controller();
     if (effect instanceof FenceNode action && controller.isAwaitingResult(action.key())) {
-      if (controller.waits()) {
+      if (controller.isOutdated(keyOf(action))) {
         skip(action, Outcome.HELD, OUTDATED);
       } else {
         fence(action);
       }
     } else if (effect instanceof PerformOperation action
         && controller.isAwaitingResult(action.key())) {
-      if (controller.waits()) {
+      if (controller.isOutdated(keyOf(action))) {
         results.add(action.finished(OperationResult.undelivered(OUTDATED)));
       } else {
         control.restartTimeout(action);
@@ -309,7 +320,8 @@ final class ActionDispatcher {
 
   /** Forgets the actions that were not sent, because a new decision replaces them. */
   void beginTransition() {
-    List.of(deferred, expired, refused).forEach(List::clear);
+    expired.clear();
+    refused.clear();
     reservations.forgetResults();
   }
 

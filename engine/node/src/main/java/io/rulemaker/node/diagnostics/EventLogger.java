@@ -140,6 +140,7 @@ public final class EventLogger {
     return switch (outcome) {
       case COMPLETE -> "complete";
       case ABORTED -> "aborted because the cluster state changed";
+      case WAITING -> "waiting for the actions of an earlier decision";
       case TERMINATED -> "incomplete; the remaining actions are blocked";
     };
   }

@@ -202,4 +202,9 @@ public final class Observation {
   public void lock(Lock recorded) {
     lock = recorded;
   }
+
+  /** Returns the source and the target of a migration in progress; empty if there is none. */
+  public List<Node> migrationRoute() {
+    return migrationTarget == null ? List.of() : List.of(migrationSource, migrationTarget);
+  }
 }

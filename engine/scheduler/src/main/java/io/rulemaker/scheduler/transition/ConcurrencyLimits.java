@@ -12,9 +12,9 @@ public final class ConcurrencyLimits {
   /** The default limit on concurrent actions per node. */
   private static final int DEFAULT_NODE_JOBS = 8;
 
-  private final int batch;
-  private final int nodeJobs;
-  private final int migrations;
+  private int batch;
+  private int nodeJobs;
+  private int migrations;
   private final Map<String, Integer> jobsByNode = new HashMap<>();
   private final Map<String, Integer> migrationsByNode = new HashMap<>();
   private int total;
@@ -32,9 +32,18 @@ public final class ConcurrencyLimits {
     this.migrations = migrations <= 0 ? Integer.MAX_VALUE : migrations;
   }
 
+  /** Adopts other limits, against which the running actions continue to count. */
+  public void changeTo(ConcurrencyLimits other) {
+    batch = other.batch;
+    nodeJobs = other.nodeJobs;
+    migrations = other.migrations;
+  }
+
   /** Returns whether an action must wait for the batch limit or for the limit of its node. */
   boolean isFullFor(GraphAction action) {
-    return total >= batch || jobsByNode.getOrDefault(action.node(), 0) >= nodeJobs;
+    // A fencing puts no load on a node, and every recovery waits for it.
+    return !action.isFencing()
+        && (total >= batch || jobsByNode.getOrDefault(action.node(), 0) >= nodeJobs);
   }
 
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */

@@ -4,13 +4,16 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The execution state of a transition (SO-27 to SO-30, L-13 to L-17): which actions may start,
@@ -29,6 +32,8 @@ public final class TransitionRun {
     COMPLETE,
     /** An action failed or the cluster changed, so dependent actions did not run. */
     ABORTED,
+    /** All actions succeeded that did not have to wait for those of an earlier transition. */
+    WAITING,
     /** The remaining actions wait for each other or for an action that is not in the graph. */
     TERMINATED
   }
@@ -42,8 +47,8 @@ public final class TransitionRun {
     int unconfirmed;
     boolean blocked;
 
-    /** Whether this is a {@code migrate_from} whose {@code migrate_to} has succeeded. */
-    boolean completesMigration;
+    /** The finished step of a live migration that this action continues; null if there is none. */
+    GraphAction migration;
 
     Item(int position, Synapse synapse) {
       this.position = position;
@@ -81,7 +86,7 @@ public final class TransitionRun {
   private int done;
   private int abortPriority;
   private boolean aborted;
-  private boolean completesMigrations;
+  private Predicate<String> migratesOn = node -> false;
 
   /** Creates a run without starting any action. */
   public TransitionRun(TransitionGraph graph, ConcurrencyLimits limits) {
@@ -169,13 +174,12 @@ public final class TransitionRun {
         return item.action;
       }
       String node = item.action.node();
-      if (limits.isFullFor(item.action)) {
+      if (mayStart(item) && limits.isFullFor(item.action)) {
         queued.computeIfAbsent(node, name -> new PriorityQueue<>(IN_GRAPH_ORDER)).add(item);
         continue;
       }
       dequeue(node);
-      boolean exempt = completesMigrations && item.completesMigration;
-      if (aborted && item.priority < abortPriority && !exempt) {
+      if (!mayStart(item)) {
         continue; // The transition was aborted, so this action will never start.
       }
       if (limits.take(item.action)) {
@@ -184,6 +188,14 @@ public final class TransitionRun {
       }
       held.add(item);
     }
+  }
+
+  private boolean mayStart(Item item) {
+    return !aborted
+        || item.priority >= abortPriority
+        || (item.migration != null
+            && migratesOn.test(item.migration.node())
+            && migratesOn.test(item.action.node()));
   }
 
   private void dequeue(String node) {
@@ -202,6 +214,16 @@ public final class TransitionRun {
   /** Returns all in-progress actions in the order in which they started. */
   public List<GraphAction> underWay() {
     return inProgress.values().stream().map(item -> item.action).toList();
+  }
+
+  /** Returns the actions in progress, and those that wait only for a concurrency limit. */
+  public List<GraphAction> remaining() {
+    Stream<Item> ready =
+        Stream.concat(thisPass.stream(), queued.values().stream().flatMap(Collection::stream));
+    return Stream.concat(inProgress.values().stream(), ready.filter(this::mayStart))
+        .map(item -> item.action)
+        .filter(action -> !action.isPseudo())
+        .toList();
   }
 
   /** Returns whether every resource operation on a node has completed with the expected result. */
@@ -280,9 +302,8 @@ public final class TransitionRun {
       unfinished.merge(finished.action.node(), -1, Integer::sum);
     }
     for (Item waiting : waitingFor.getOrDefault(finished.action.id(), List.of())) {
-      if (finished.action.is(Task.MIGRATE_TO) && waiting.action.is(Task.MIGRATE_FROM)) {
-        waiting.completesMigration |=
-            waiting.action.primitive().equals(finished.action.primitive());
+      if (continuesMigration(waiting.action, finished.action)) {
+        waiting.migration = finished.action;
       }
       // Completion events and their notifications also run after a failure, so that clone instances
       // learn about it.
@@ -301,18 +322,41 @@ public final class TransitionRun {
     abortPriority = Math.max(abortPriority, priority);
   }
 
-  /**
-   * Sets whether {@code migrate_from} follows a successful {@code migrate_to} even after an abort.
-   * The service is then usually on the target already, which learns its definition only from that
-   * action.
-   */
-  public void setCompletesMigrations(boolean completes) {
-    completesMigrations = completes;
+  private static boolean continuesMigration(GraphAction next, GraphAction finished) {
+    boolean follows =
+        finished.is(Task.MIGRATE_TO)
+            ? next.is(Task.MIGRATE_FROM)
+            : finished.is(Task.MIGRATE_FROM) && next.is(Task.STOP);
+    return follows && Objects.equals(next.primitive(), finished.primitive());
   }
 
-  /** Returns whether no action is in progress. Call after {@link #begin} returned no actions. */
+  /** Returns whether the next step of a live migration follows an action that has just ended. */
+  public boolean migrationContinuesAfter(int action) {
+    return waitingFor.getOrDefault(action, List.of()).stream()
+        .anyMatch(next -> next.migration != null && next.unconfirmed == 0 && mayStart(next));
+  }
+
+  /**
+   * Lets {@code migrate_from} and the stop on the source follow a {@code migrate_to} even after an
+   * abort.
+   */
+  public void completeMigrations() {
+    migratesOn = node -> true;
+  }
+
+  /**
+   * Excludes the live migrations from or to the selected nodes from {@link #completeMigrations}.
+   */
+  public void interruptMigrations(Predicate<String> nodes) {
+    migratesOn = migratesOn.and(nodes.negate());
+  }
+
+  /**
+   * Returns whether no action is in progress or waits for a limit. Call after {@link #begin}
+   * returned no actions.
+   */
   public boolean isComplete() {
-    return inProgress.isEmpty();
+    return inProgress.isEmpty() && thisPass.isEmpty();
   }
 
   /**

@@ -32,7 +32,7 @@ final class LoopBackoff {
       switch (due.timer().kind()) {
         case BACKOFF -> beginRound();
         case RECHECK, WAKE_UP -> reset();
-        case ACTION, DECIDE -> {}
+        case ACTION, DECIDE, GRACE, INHERITED -> {}
       }
     } else if (!(event instanceof Event.HoldersChanged)) {
       reset();

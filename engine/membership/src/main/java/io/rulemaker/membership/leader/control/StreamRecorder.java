@@ -119,7 +119,10 @@ public final class StreamRecorder {
 
   /** Records that a decision is about to be made. */
   void deciding() {
-    if (isRecording() && segmentRequested && pendingCheckpoint == null) {
+    if (isRecording()
+        && segmentRequested
+        && pendingCheckpoint == null
+        && !controller.isInTransition()) {
       pendingCheckpoint = checkpoint();
     }
   }

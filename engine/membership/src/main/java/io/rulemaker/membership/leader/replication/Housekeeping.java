@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader.replication;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.ConfigurationMerger;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -27,7 +28,7 @@ import java.util.Set;
  */
 public final class Housekeeping {
   /** The author of the configuration changes that the leader makes itself. */
-  public static final String ORIGIN = "rulemaker";
+  public static final String ORIGIN = Event.ConfigurationChanged.LEADER;
 
   /** The properties whose values the leader overwrites. */
   private static final List<String> OWNED =

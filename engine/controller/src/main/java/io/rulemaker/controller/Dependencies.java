@@ -1,0 +1,143 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.Ordering;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * How the resources of a decision depend on each other, whether or not they have actions.
+ * Primitives are identified without instance numbers.
+ *
+ * @param prerequisites for each primitive, those that it is directly ordered after or colocated
+ *     with
+ * @param coupledClones the clone of each primitive whose instances affect each other, because they
+ *     are promotable, ordered or notified
+ * @param independentClones the primitives of all other clones
+ * @param consumers the primitives that use node capacity; empty if the placement ignores capacity
+ * @param failed the primitives that need recovery
+ * @param migrationSteps the next step of each interrupted live migration of a healthy resource
+ */
+public record Dependencies(
+    Map<String, Set<String>> prerequisites,
+    Map<String, String> coupledClones,
+    Set<String> independentClones,
+    Set<String> consumers,
+    Set<String> failed,
+    List<RunningAction> migrationSteps,
+    boolean concurrentFencing) {
+
+  /** Extracts the dependencies from the working set of a decision. */
+  public static Dependencies of(Cluster cluster) {
+    var found =
+        new Dependencies(
+            new HashMap<>(),
+            new HashMap<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            new ArrayList<>(),
+            cluster.options().concurrentFencing);
+    cluster.primitives().forEach(each -> found.classify(each, cluster.options()));
+    Map<Resource, Set<String>> members = new IdentityHashMap<>();
+    Function<Resource, Set<String>> ids =
+        resource -> members.computeIfAbsent(resource, Dependencies::primitivesOf);
+    cluster.colocations.forEach(
+        each -> found.add(ids.apply(each.dependent()), ids.apply(each.primary())));
+    cluster.orderings.forEach(each -> found.addOrdering(each, ids));
+    return found;
+  }
+
+  private static Set<String> primitivesOf(Resource resource) {
+    return resource.primitives().stream()
+        .map(each -> InstanceIds.stripInstanceNumber(each.id))
+        .collect(Collectors.toSet());
+  }
+
+  private void classify(Primitive primitive, Options options) {
+    String id = InstanceIds.stripInstanceNumber(primitive.id);
+    Clone clone = primitive.enclosingClone();
+    if (clone != null
+        && (clone.notifies()
+            || clone.config.promotable()
+            || Booleans.isTrue(clone.config.meta("ordered")))) {
+      coupledClones.put(id, clone.id);
+    } else if (clone != null) {
+      independentClones.add(id);
+    }
+    if (options.placementStrategy != Options.Placement.DEFAULT
+        && !primitive.config.utilization().isEmpty()) {
+      consumers.add(id);
+    }
+    if (primitive.hasFailed()) {
+      failed.add(id);
+    } else if (primitive.mayMigrate()) {
+      addMigrationSteps(primitive);
+    }
+  }
+
+  private void addMigrationSteps(Primitive primitive) {
+    String id = primitive.historyId();
+    primitive.seen.danglingSources.forEach(
+        source -> migrationSteps.add(new RunningAction(Task.STOP, id, source.name, null, false)));
+    var route = primitive.seen.migrationRoute();
+    if (!route.isEmpty()
+        && route.get(0).isOnlineAndClean()
+        && primitive.seen.activeOn.size() == 2) {
+      migrationSteps.add(
+          new RunningAction(Task.MIGRATE_FROM, id, route.get(1).name, route.get(0).name, false));
+    }
+  }
+
+  private void addOrdering(Ordering ordering, Function<Resource, Set<String>> ids) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    // With clone-min or require-all=false, a pseudo-action stands between the resources.
+    if (first != null && then == null && (ordering.kinds() & Kind.MIN) != 0) {
+      add(Set.of(ordering.then().key), ids.apply(first));
+    } else if (first == null && then != null && prerequisites.containsKey(ordering.first().key)) {
+      add(ids.apply(then), Set.of(ordering.first().key));
+    } else if (isBetweenResources(ordering)) {
+      boolean reversed = Tasks.deactivates(ordering.thenTask());
+      add(ids.apply(reversed ? first : then), ids.apply(reversed ? then : first));
+    }
+  }
+
+  /**
+   * Excludes the orderings that the scheduler derives for probes, migrations and anti-colocations.
+   */
+  private static boolean isBetweenResources(Ordering ordering) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    Task task = ordering.thenTask();
+    return ordering.first() == null
+        && ordering.then() == null
+        && first != then
+        && !first.isAncestorOf(then)
+        && !then.isAncestorOf(first)
+        && (ordering.kinds() & Kind.ANTI) == 0
+        && ordering.firstTask() != Task.MONITOR
+        && (task == Task.START || task == Task.PROMOTE || Tasks.deactivates(task));
+  }
+
+  private void add(Set<String> dependents, Set<String> required) {
+    dependents.forEach(
+        id -> prerequisites.computeIfAbsent(id, any -> new HashSet<>()).addAll(required));
+  }
+}

@@ -1,0 +1,43 @@
+package io.rulemaker.controller;
+
+import java.util.stream.Stream;
+
+/**
+ * A reason for a decision.
+ *
+ * @param text the description for operators
+ */
+record Trigger(Kind kind, String text) {
+  static final Trigger FOLLOW_UP =
+      new Trigger(Kind.FOLLOW_UP, "policies depend on the completed actions");
+  static final Trigger CYCLE =
+      new Trigger(Kind.CYCLE, "actions were left unexecuted because of a dependency cycle");
+  static final Trigger MIGRATION_CYCLE =
+      new Trigger(Kind.MIGRATION_CYCLE, "a dependency cycle prevents a live migration");
+
+  enum Kind {
+    /** A failure, a loss of quorum or an operator's change. The decision is made at once. */
+    URGENT,
+    /** An event that typically occurs in bursts. The decision lets short actions finish first. */
+    ROUTINE,
+    FOLLOW_UP,
+    CYCLE,
+    MIGRATION_CYCLE
+  }
+
+  static Trigger urgent(String text) {
+    return new Trigger(Kind.URGENT, text);
+  }
+
+  static Trigger routine(String text) {
+    return new Trigger(Kind.ROUTINE, text);
+  }
+
+  /** Restores a trigger from a checkpoint, which stores only its text. */
+  static Trigger recorded(String text) {
+    return Stream.of(FOLLOW_UP, CYCLE, MIGRATION_CYCLE)
+        .filter(each -> each.text.equals(text))
+        .findFirst()
+        .orElse(routine(text));
+  }
+}

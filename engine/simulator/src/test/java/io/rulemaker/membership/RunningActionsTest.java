@@ -1,0 +1,300 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.simulator.AgentFault;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the decisions that a leader makes while an operation runs for two minutes. */
+class RunningActionsTest {
+  private static final long SLOW_MS = 120_000;
+  private static final String CLUSTER =
+      """
+      node 1: a utilization memory=1
+      node 2: b utilization memory=1
+      node 3: c utilization memory=1
+      primitive power stonith:fence_test
+      primitive web Dummy op monitor interval=1s
+      location web-home web 100: c
+      op_defaults timeout=300s
+      """;
+  private static final String BIG =
+      "primitive big Dummy meta allow-migrate=true; location big-home big 100: b;";
+  private static final String APP =
+      "primitive app Dummy meta allow-migrate=true; location app-home app 100: b;";
+
+  private ScriptedCluster cluster;
+
+  @AfterEach
+  void assertNeverActiveTwice() {
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "property batch-limit=2",
+        "primitive fs Dummy; clone all fs; order o1 Mandatory: all big; order o2 Mandatory: all web"
+      })
+  void failsOverDuringAnUnrelatedStart(String extra) {
+    start(BIG + extra + ";" + ban("big", "a", "b", "c"), "start big");
+    configure(BIG + extra);
+
+    cluster.machine("c").powerOff();
+    cluster.run(1_000);
+
+    assertEquals(1, cluster.nodesOf("web").size());
+    finish();
+    assertEquals(List.of("start b"), actions("big"));
+    assertEquals(1, cluster.fenced.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restartsAFailedServiceDuringAnUnrelatedStart(boolean newLeader) {
+    start("", "start big");
+    configure(BIG);
+    if (newLeader) {
+      replaceLeader();
+    }
+
+    fail("web", "c");
+
+    assertEquals(List.of("stop c", "start c"), actions("web"));
+    assertFalse(cluster.machine("b").state().settled());
+    finish();
+    assertEquals(List.of("start b"), actions("big"));
+  }
+
+  @Test
+  void stopsServicesWithoutQuorumDuringAStart() {
+    String app = APP.replace(": b", ": a");
+    start(app, "start big");
+    configure(app + BIG.replace(": b", ": a"));
+
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(10_000);
+
+    assertEquals(Set.of(), cluster.nodesOf("app"));
+  }
+
+  @Test
+  void fencesASecondNodeOnceWhileTheFirstFencingRuns() {
+    start("property concurrent-fencing=true", "");
+    cluster.addExecutor("x").start();
+    cluster.run(10_000);
+    cluster.fencingMs = 30_000;
+    cluster.machine("x").powerOff();
+    cluster.run(5_000);
+
+    cluster.machine("c").powerOff();
+    cluster.run(1_000);
+
+    assertEquals(2, cluster.fenced.size());
+    cluster.run(60_000);
+    assertEquals(1, cluster.nodesOf("web").size());
+    assertEquals(2, cluster.fenced.size());
+  }
+
+  /**
+   * The scheduler considers a resource active until its stop ends, so its graph has no ordering.
+   */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "order o Mandatory: big app",
+        "colocation o inf: app big",
+        "group o big app",
+        "order o Mandatory: [ big web ] app",
+        "order o1 Optional: big web; order o2 Mandatory: web app"
+      })
+  void dependentDoesNotStartWhileItsPrerequisiteStops(String relation) {
+    String big = BIG.replace("true", "true op monitor interval=10s");
+    start(big, "stop big");
+    configure(big + ban("big", "a", "b", "c"));
+
+    configure(big + APP + relation);
+    assertEquals(List.of(), actions("app"));
+    replaceLeader();
+    assertEquals(List.of(), actions("app"));
+
+    finish();
+    assertEquals(List.of("start b"), actions("app"));
+  }
+
+  @Test
+  void keepsAServiceRunningWhileItsTargetHasNoCapacity() {
+    String both =
+        (BIG + APP.replace(": b", ": a")).replace("meta allow-migrate=true", "utilization memory=1")
+            + "property placement-strategy=utilization;";
+    start(both, "stop big");
+    configure(both + ban("big", "a", "b", "c"));
+
+    configure(both + ban("big", "a", "b", "c") + ban("app", "a", "c"));
+
+    assertEquals(List.of(), actions("app"));
+    finish();
+    assertEquals(List.of("stop a", "start b"), actions("app"));
+  }
+
+  @Test
+  void countsAnEarlierMigrationAgainstTheLimit() {
+    String both = BIG + APP + "property migration-limit=1;";
+    start(both, "migrate_to big");
+    configure(both + ban("big", "a", "b"));
+
+    configure(both + ban("big", "a", "b") + ban("app", "a", "b"));
+
+    assertEquals(List.of(), actions("app"));
+    finish();
+    assertEquals(List.of("migrate_to b", "migrate_from c", "stop b"), actions("app"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "migrate_to, false",
+    "migrate_from, false",
+    "stop, false",
+    "migrate_to, true",
+    "migrate_from, true",
+    "stop, true"
+  })
+  void completesAMigrationAndMigratesBack(String slowTask, boolean newLeader) {
+    start(BIG, slowTask + " big");
+    configure(BIG + ban("big", "a", "b"));
+
+    configure(BIG);
+    if (newLeader) {
+      replaceLeader();
+    }
+    finish();
+
+    assertEquals(
+        List.of(
+            "migrate_to b", "migrate_from c", "stop b", "migrate_to c", "migrate_from b", "stop c"),
+        actions("big"));
+  }
+
+  @Test
+  void restartsACloneInstanceWhileAnotherOneStarts() {
+    String clone = "primitive big Dummy; clone all big;";
+    start(clone + ban("all", "b"), "start big");
+    configure(clone);
+
+    fail("big", "c");
+
+    assertEquals(List.of("start b", "stop c", "start c"), actions("big"));
+  }
+
+  @Test
+  void countsTheFailureOfASupersededActionOnce() {
+    String resources = BIG + "property start-failure-is-fatal=false";
+    start("", "start big");
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("big", "b", "start", ExitCode.ERROR, false, "", 1));
+    configure(resources);
+    fail("web", "c");
+
+    finish();
+
+    assertEquals(
+        "1",
+        NodeState.of(cluster.machine("b").state().cib(), "b").attribute("fail-count-big#start_0"));
+  }
+
+  @Test
+  void appliesADateRuleDuringAStart() {
+    start("", "start big");
+    Instant due =
+        Instant.ofEpochMilli(cluster.nowMs()).plusSeconds(20).truncatedTo(ChronoUnit.SECONDS);
+    configure(BIG + "location closed web rule -inf: date gt \"" + due + "\"");
+
+    cluster.run(22_000);
+
+    assertEquals(Set.of(), cluster.nodesOf("web"));
+  }
+
+  private void start(String resources, String slow) {
+    cluster = new ScriptedCluster(CibWriter.write(cib(resources)), "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    cluster.performed.clear();
+    cluster.virtual.faultRates().extraMs =
+        request -> slow.equals(request.task() + " " + request.resource()) ? SLOW_MS : 0;
+  }
+
+  private void configure(String resources) {
+    submit(
+        new Command.ChangeConfiguration(
+            null, cib(resources).child("configuration"), "a change", "test"));
+  }
+
+  private void fail(String resource, String node) {
+    submit(new Command.SubmitEvent(new Event.FailureReported(resource, node)));
+  }
+
+  private void submit(Command command) {
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(command));
+    cluster.run(500);
+  }
+
+  private void replaceLeader() {
+    cluster.machine("a").powerOff();
+    cluster.run(10_000);
+  }
+
+  private void finish() {
+    cluster.virtual.faultRates().extraMs = request -> 0;
+    cluster.run(SLOW_MS);
+    cluster.settle();
+  }
+
+  private List<String> actions(String resource) {
+    return cluster.performed.stream()
+        .map(Effect.PerformOperation::request)
+        .filter(
+            each -> each.resource().equals(resource) && !each.is(Task.MONITOR) && !each.reserves())
+        .map(each -> each.task() + " " + each.node())
+        .toList();
+  }
+
+  private static String ban(String resource, String... nodes) {
+    return Stream.of(nodes)
+        .map(node -> "location %1$s-not-%2$s %1$s -inf: %2$s;".formatted(resource, node))
+        .collect(Collectors.joining());
+  }
+
+  private static Element cib(String resources) {
+    return assertDoesNotThrow(
+        () ->
+            ClusterReader.parse(
+                CLUSTER + resources.replaceAll("; *", "\n"),
+                "the test",
+                ClusterReader.Status.NONE));
+  }
+}
