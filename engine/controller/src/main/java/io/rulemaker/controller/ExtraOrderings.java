@@ -58,10 +58,7 @@ final class ExtraOrderings {
   private void index(Synapse synapse) {
     GraphAction action = synapse.action();
     synapses.put(action.id(), synapse);
-    if (!action.isResourceOperation()) {
-      return;
-    }
-    if (action.isProbe() || action.is(Task.STOP)) {
+    if (action.isResourceOperation() && (action.isProbe() || action.is(Task.STOP))) {
       probesAndStops.computeIfAbsent(resource(action), id -> new ArrayList<>()).add(action);
     }
   }

@@ -60,10 +60,8 @@ record Settings(Options options) {
 
   ConcurrencyLimits limits() {
     return new ConcurrencyLimits(
-        number("batch-limit", 0), number("node-action-limit", 0), options.migrationLimit);
-  }
-
-  private int number(String name, int absent) {
-    return Integers.exact(options.texts.get(name), absent);
+        Integers.exact(options.texts.get("batch-limit"), 0),
+        Integers.exact(options.texts.get("node-action-limit"), 0),
+        options.migrationLimit);
   }
 }

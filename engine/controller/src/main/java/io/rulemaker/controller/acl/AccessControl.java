@@ -91,7 +91,7 @@ public final class AccessControl {
     Map<Element, Kind> granted = new IdentityHashMap<>();
     for (AclPermission permission : permissions) {
       boolean mayBeForged = permission.byId() && permission.kind().mayWrite() && cib != before;
-      for (Element element : permission.selection().in(searched)) {
+      for (Element element : permission.selection().apply(searched)) {
         if (!mayBeForged || siblings.counterpart(element, before) != null) {
           granted.merge(
               element, permission.kind(), BinaryOperator.minBy(Comparator.naturalOrder()));
@@ -124,9 +124,7 @@ public final class AccessControl {
         kind.mayRead() || element.parent() == null
             ? element.copyWithoutChildren()
             : new Element(element.name());
-    if (element.id() != null) {
-      part.set("id", element.id());
-    }
+    part.set("id", element.id());
     children.forEach(part::add);
     return part;
   }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ final class AclChanges {
       String path =
           match != null
               ? refused(child, match, kindBefore, kindAfter)
-              : checkSubtreeWritable(child, kindBefore, grantedBefore);
+              : checkWritable(List.of(child), kindBefore, grantedBefore);
       if (path != null) {
         return path;
       }
@@ -69,12 +68,7 @@ final class AclChanges {
             && added.has("id")
             && !added.children().isEmpty()
             && !grantedAfter.containsKey(added);
-    return (holdsValues ? added.children() : List.of(added))
-        .stream()
-            .map(element -> checkSubtreeWritable(element, inherited, grantedAfter))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
+    return checkWritable(holdsValues ? added.children() : List.of(added), inherited, grantedAfter);
   }
 
   /** Returns whether the permission of the nearest ancestor denies access to an element. */
@@ -95,15 +89,13 @@ final class AclChanges {
         .equals(List.copyOf(expected));
   }
 
-  /** Returns the path of the first element in a subtree that is not writable, or null. */
-  private static @Nullable String checkSubtreeWritable(
-      Element element, Kind inherited, Map<Element, Kind> granted) {
-    Kind kind = granted.getOrDefault(element, inherited);
-    if (!kind.mayWrite()) {
-      return path(element);
-    }
-    for (Element child : element.children()) {
-      String path = checkSubtreeWritable(child, kind, granted);
+  /** Returns the path of the first element in the subtrees that is not writable, or null. */
+  private static @Nullable String checkWritable(
+      List<Element> subtrees, Kind inherited, Map<Element, Kind> granted) {
+    for (Element element : subtrees) {
+      Kind kind = granted.getOrDefault(element, inherited);
+      String path =
+          kind.mayWrite() ? checkWritable(element.children(), kind, granted) : path(element);
       if (path != null) {
         return path;
       }

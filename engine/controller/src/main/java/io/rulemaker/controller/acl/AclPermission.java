@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +15,8 @@ import java.util.regex.Pattern;
  * @param byId whether the element is selected by ID alone; any user with write access could give
  *     that ID to another element
  */
-record AclPermission(Kind kind, Selection selection, boolean byId) {
+record AclPermission(
+    Kind kind, Function<AclDocument, Collection<Element>> selection, boolean byId) {
   /** Matches an XPath that selects by ID regardless of the tag, such as {@code //*[@id='web']}. */
   private static final Pattern ANYTHING_BY_ID =
       Pattern.compile(".*\\*\\[[^\\[\\]]*@id[^\\[\\]]*\\]");
@@ -40,11 +42,6 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     }
   }
 
-  @FunctionalInterface
-  interface Selection {
-    Collection<Element> in(AclDocument document);
-  }
-
   /** Reads an {@code acl_permission} element. An invalid kind denies all access. */
   static AclPermission read(Element permission) {
     Optional<Kind> kind = Kind.of(permission.get("kind"));
@@ -58,7 +55,7 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
       // permission, and nothing in any other permission.
       boolean denies = kind.get() == Kind.DENY;
       String xpath = permission.get("xpath");
-      Selection selection =
+      Function<AclDocument, Collection<Element>> selection =
           document -> document.at(xpath, denies ? List.of(document.root()) : List.of());
       return new AclPermission(kind.get(), selection, ANYTHING_BY_ID.matcher(xpath).matches());
     }

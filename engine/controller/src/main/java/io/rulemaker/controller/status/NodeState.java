@@ -188,8 +188,7 @@ public record NodeState(Element xml) {
 
   /** Returns the histories in the form in which they are replicated. */
   public Stream<Element> historyElements() {
-    return xml.children("lrm").stream()
-        .flatMap(lrm -> lrm.children("lrm_resources").stream())
+    return xml.grandchildren("lrm", "lrm_resources").stream()
         .flatMap(resources -> resources.children("lrm_resource").stream());
   }
 
