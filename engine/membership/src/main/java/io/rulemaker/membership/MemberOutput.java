@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.AlertEvent;
 import io.rulemaker.controller.port.FencingResult;
@@ -153,7 +154,9 @@ public sealed interface MemberOutput {
     }
 
     /** Returns the exit of a node that has stopped its managed resources. */
-    public static Leave graceful(boolean released, String reason) {
+    public static Leave graceful(Holdings holdings, boolean committed, String circumstance) {
+      boolean released = committed || holdings.all().isEmpty();
+      String reason = holdings.describeShutdown() + circumstance;
       return new Leave(released ? Kind.RELEASED : Kind.HOLDING, reason);
     }
 

@@ -8,13 +8,9 @@ import io.rulemaker.membership.Reply;
 import java.util.Locale;
 import java.util.Map;
 
-/** Builds the variables that are passed to alert agents for each kind of event (L-36). */
+/** Builds the variables that are passed to alert agents for fencings and operations (L-36). */
 final class AlertEvents {
   private AlertEvents() {}
-
-  static Map<String, String> node(boolean member) {
-    return Map.of("desc", member ? "member" : "lost");
-  }
 
   static Map<String, String> fencing(Reply.Fencing fencing) {
     String outcome =
@@ -42,10 +38,5 @@ final class AlertEvents {
         "status", Integer.toString(result.status().code),
         "exec_time", Long.toString(result.execTimeMs()),
         "desc", description);
-  }
-
-  /** Describes a change of a transient attribute; the value is empty if it was removed. */
-  static Map<String, String> attribute(String name, String value) {
-    return Map.of("attribute_name", name, "attribute_value", value);
   }
 }

@@ -91,7 +91,7 @@ public final class AlertSource {
   }
 
   private void node(String node, boolean member) {
-    emit(Kind.NODE, node, AlertEvents.node(member));
+    emit(Kind.NODE, node, Map.of("desc", member ? "member" : "lost"));
   }
 
   private void fencings() {
@@ -128,8 +128,9 @@ public final class AlertSource {
         .forEach(name -> attribute(node, name, ""));
   }
 
+  /** Reports a change of a transient attribute; the value is empty if it was removed. */
   private void attribute(String node, String name, String value) {
-    emit(Kind.ATTRIBUTE, node, AlertEvents.attribute(name, value));
+    emit(Kind.ATTRIBUTE, node, Map.of("attribute_name", name, "attribute_value", value));
   }
 
   private void emit(Kind kind, String node, Map<String, String> details) {

@@ -1,12 +1,13 @@
 package io.rulemaker.membership.core;
 
+import static java.lang.Math.max;
+
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.WitnessMessage;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,7 @@ public final class TermFilter {
     } else if (message instanceof WitnessMessage.WitnessVoteRequest request) {
       return max(request.term(), of(request.minVersion()));
     } else if (message instanceof WitnessMessage.WitnessVoteResponse response) {
-      return max(response.votedTerm(), response.term(), of(response.minVersion()));
+      return max(max(response.votedTerm(), response.term()), of(response.minVersion()));
     }
     return 0;
   }
@@ -92,9 +93,5 @@ public final class TermFilter {
 
   private static long of(MemberMessage.@Nullable StatusSnapshot status) {
     return status == null ? 0 : status.term();
-  }
-
-  private static long max(long... terms) {
-    return LongStream.of(terms).max().orElseThrow();
   }
 }

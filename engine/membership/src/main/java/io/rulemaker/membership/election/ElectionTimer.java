@@ -149,15 +149,11 @@ public final class ElectionTimer {
 
   /** Returns how long this member waits before it starts an election, in ms. */
   public long delayMs() {
-    long predecessors = 0;
-    for (String member : view.members()) {
-      if (member.equals(self.name())) {
-        break;
-      }
-      if (!member.equals(lostLeader)) {
-        predecessors++;
-      }
-    }
+    long predecessors =
+        view.members().stream()
+            .takeWhile(member -> !member.equals(self.name()))
+            .filter(member -> !member.equals(lostLeader))
+            .count();
     if (localPolicies.loaded().problem() != null) {
       // This member cannot use the custom policies, so let all other members campaign first.
       predecessors += view.members().size();

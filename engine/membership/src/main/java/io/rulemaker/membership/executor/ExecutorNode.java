@@ -274,9 +274,7 @@ public final class ExecutorNode implements Participant {
   }
 
   private void depart(boolean committed, String circumstance) {
-    boolean released = committed || resources.holdings().all().isEmpty();
-    String reason = resources.holdings().describeShutdown() + circumstance;
-    leave(MemberOutput.Leave.graceful(released, reason));
+    leave(MemberOutput.Leave.graceful(resources.holdings(), committed, circumstance));
   }
 
   private void relay(MemberMessage.ForwardResponse response) {

@@ -164,11 +164,10 @@ public final class FencingCoordinator {
       return false;
     }
     String target = fencing.target();
-    List<String> candidates = new ArrayList<>();
-    if (fencers.contains(self.name())) {
-      candidates.add(self.name());
+    List<String> candidates = new ArrayList<>(fencers);
+    if (candidates.remove(self.name())) {
+      candidates.add(0, self.name());
     }
-    fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
     boolean unfences = fencing.request().unfences();
     if (!unfences
         && counter.canAttest(target)

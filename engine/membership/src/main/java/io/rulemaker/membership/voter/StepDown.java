@@ -1,6 +1,5 @@
 package io.rulemaker.membership.voter;
 
-import io.rulemaker.controller.Holdings;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
@@ -76,9 +75,7 @@ final class StepDown {
    * @param committed whether a quorum has stored what it leaves running
    */
   void stopGracefully(boolean committed, String circumstance) {
-    Holdings holdings = localActions.holdings();
-    boolean released = committed || holdings.all().isEmpty();
-    stop(MemberOutput.Leave.graceful(released, holdings.describeShutdown() + circumstance));
+    stop(MemberOutput.Leave.graceful(localActions.holdings(), committed, circumstance));
   }
 
   /** Shuts down this member; {@code clean} means that no resources are running. */

@@ -7,7 +7,6 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.ReconnectGrace;
-import io.rulemaker.membership.election.Candidacy;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,9 +20,7 @@ final class ViewHandler {
   private final ReconnectGrace grace;
   private final QuorumState state;
   private final ElectionHandler elections;
-  private final Candidacy candidacy;
   private final Campaigner campaigner;
-  private final StepDown stepDown;
   private final Recovery recovery;
   private final Role role;
 
@@ -42,9 +39,7 @@ final class ViewHandler {
     this.grace = member.grace();
     this.state = state;
     this.elections = elections;
-    this.candidacy = elections.candidacy();
     this.campaigner = elections.campaigner();
-    this.stepDown = elections.stepDown();
     this.recovery = recovery;
     this.role = role;
   }
@@ -67,11 +62,12 @@ final class ViewHandler {
       state.ifLeading(leader -> leader.partition().dropDisconnected());
       return;
     }
-    candidacy.rules().allowRegrouping();
+    elections.candidacy().rules().allowRegrouping();
     if (isolationChanged) {
       campaigner.abandonElection();
-      stepDown.resign(
-          view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");
+      elections
+          .stepDown()
+          .resign(view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");
     }
     if (state.follower() != null && !next.members().contains(state.follower().leader())) {
       role.handleLeaderLoss();

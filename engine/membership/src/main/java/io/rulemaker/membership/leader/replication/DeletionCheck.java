@@ -16,7 +16,8 @@ record DeletionCheck(LeaderContext leader) {
   /** Returns why the CIB {@code changed} must not replace {@code active}; empty if it may. */
   Optional<String> problem(Element active, Element changed) {
     for (Holder holder : leader.registry().guard().unverifiable()) {
-      if (deletes(holder, active, changed) || deletes(holder.node(), active, changed)) {
+      boolean deleted = holder.isConfiguredIn(active) && !holder.isConfiguredIn(changed);
+      if (deleted || deletes(holder.node(), active, changed)) {
         return Optional.of(
             "cannot delete or rename a blocked resource or its node: " + holder.describe());
       }
@@ -30,10 +31,6 @@ record DeletionCheck(LeaderContext leader) {
         .filter(node -> deletes(node, active, changed))
         .findFirst()
         .map(DeletionCheck::reason);
-  }
-
-  private static boolean deletes(Holder holder, Element active, Element changed) {
-    return holder.isConfiguredIn(active) && !holder.isConfiguredIn(changed);
   }
 
   private static boolean deletes(String node, Element active, Element changed) {
