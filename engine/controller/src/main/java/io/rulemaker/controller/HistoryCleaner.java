@@ -106,19 +106,21 @@ final class HistoryCleaner {
     }
   }
 
-  private static boolean isFailedStop(HistoryEntry operation) {
-    return operation.task() == Task.STOP && operation.exitCode() != 0 && !operation.isPending();
+  private static boolean isFailedStopOrMigration(HistoryEntry operation) {
+    return Set.of(Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM).contains(operation.task())
+        && operation.exitCode() != 0
+        && !operation.isPending();
   }
 
   private boolean failed(NodeState state, String resource) {
-    // No later operation replaces a failed stop or a masked probe, so they can outlive the fail
-    // count and the last-failure entry.
+    // No later operation replaces these entries, so they can exist without a fail count or a
+    // last-failure entry.
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()
             .anyMatch(
                 operation ->
-                    isFailedStop(operation)
+                    isFailedStopOrMigration(operation)
                         || operation.isMaskedProbe()
                         || operation.isLastFailureOf(resource));
   }

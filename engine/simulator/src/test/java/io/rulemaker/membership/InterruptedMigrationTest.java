@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.simulator.AgentFault;
 import io.rulemaker.simulator.Watcher;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests mutual exclusion when a fault interrupts a live migration. */
@@ -81,16 +84,11 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
   }
 
   /** A change alone lets the migration complete. */
-  private Runnable changingWhileExecutorRestarts(String configuration) {
+  private Runnable changingWithTheLeader(String configuration) {
     cluster.migrationMs = 3_000;
     return () -> {
       changing(configuration).run();
-      cluster.after(
-          0,
-          () -> {
-            cluster.machine("x").kill();
-            cluster.machine("x").start();
-          });
+      cluster.after(100, () -> cluster.machine("a").step(new MemberInput.Outranked("the test")));
     };
   }
 
@@ -121,9 +119,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     String unique = DB + "clone dbs db meta globally-unique=true target-role=Stopped\n";
 
     interruptMigration(
-        migratableOn("c") + NO_PROBES,
-        Task.MIGRATE_TO,
-        changingWhileExecutorRestarts(unique + NO_PROBES));
+        migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changingWithTheLeader(unique + NO_PROBES));
 
     assertTrue(cluster.performed.stream().noneMatch(each -> each.request().is(Task.MIGRATE_FROM)));
     assertRunsOn();
@@ -135,9 +131,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     start(migratableOn("a") + NO_PROBES);
 
     interruptMigration(
-        migratableOn("c") + NO_PROBES,
-        Task.MIGRATE_TO,
-        changingWhileExecutorRestarts(migratableOn("a")));
+        migratableOn("c") + NO_PROBES, Task.MIGRATE_TO, changingWithTheLeader(migratableOn("a")));
 
     assertEquals(List.of("start", "migrate_to", "stop", "start"), tasksOn("a"));
     assertRunsOn("a");
@@ -154,6 +148,21 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertRunsOn("a", "b", "c", "x");
     assertEquals(List.of("monitor", "start", "migrate_to", "stop", "start"), tasksOn("a"));
     assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, migrate_to", "c, migrate_from"})
+  void cleanupClearsAFatalFailureOfAMigration(String node, String task) {
+    start(migratableOn("a"));
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", node, task, ExitCode.NOT_CONFIGURED, false, "", 1));
+    configure(migratableOn("c"));
+
+    submit(new Event.HistoryCleared(null, null, true));
+
+    assertRunsOn("c");
   }
 
   /** The promotion replaces the history entry of the start that followed the migration. */
