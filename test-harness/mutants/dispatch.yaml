@@ -17,9 +17,17 @@
   safeguard: An action waits for an action of an earlier leader on the same resource and node.
   section: action-dispatch
   edits:
-    - class: io.rulemaker.controller.ActionStarter
-      find: '!action.is(Task.NOTIFY) && followsUnfinishedOperation(action)'
-      replace: 'false'
+    - class: io.rulemaker.controller.Transitions
+      find: 'running.addAll(inherited);'
+      replace: ''
+
+- name: dependent-action-overtakes
+  safeguard: An action waits for the running actions of related resources.
+  section: action-dispatch
+  edits:
+    - class: io.rulemaker.controller.WaitingActions
+      find: 'holdRelated(running);'
+      replace: ''
 
 - name: lease-never-expires
   safeguard: A quorate leader acts only if a quorum has answered within the lease.

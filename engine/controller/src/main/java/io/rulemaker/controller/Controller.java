@@ -364,7 +364,7 @@ public final class Controller {
     }
   }
 
-  private boolean isCurrent(Transition transition) {
+  boolean isCurrent(Transition transition) {
     return current != null && current.number() == transition.number();
   }
 
@@ -372,9 +372,15 @@ public final class Controller {
   private void advance(Step step) {
     while (true) {
       transitions.all().forEach(each -> execute(each, step));
-      if (pendingDecision != null
-          || causes.isEmpty()
-          || pauses > 0
+      if (pendingDecision != null) {
+        return;
+      }
+      if (causes.isEmpty()) {
+        results.renewFencingAttempts();
+        return;
+      }
+      if (pauses > 0
+          || (causes.equals(Set.of(Trigger.FENCING_ABANDONED)) && transitions.isFencing())
           || timer.isInGrace(transitions.lastDispatchMs(), decisions, step)
           || !timer.mayDecide(settings, step)) {
         return;

@@ -204,8 +204,8 @@ final class ResultProcessor {
           controller.key(running.transition(), action.id(), action.expectedExitCode());
       OperationRequest request = ActionRequestFactory.operation(action);
       handleResult(running, new OperationFinished(key, action.receiver(), request, timedOut), step);
+      controller.actionEnded(running);
     }
-    controller.actionEnded(running);
   }
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
@@ -232,10 +232,13 @@ final class ResultProcessor {
       failedFencings.remove(running.action().node());
       recordFencing(running.action(), step);
       running.run().confirm(running.action().id());
+      controller.actionEnded(running);
+    } else if (event.result().equals(FencingResult.withdrawn())) {
+      running.run().fail(running.action().id());
+      controller.actionEnded(running);
     } else {
       fencingFailed(running, event.result(), step);
     }
-    controller.actionEnded(running);
   }
 
   private void handleExternalFencing(FencingFinished event) {
@@ -280,7 +283,22 @@ final class ResultProcessor {
       // unfinished.
       running.run().giveUp(action.id());
       step.add(new Effect.Note(text + "; it is not retried until the next decision"));
-      failedFencings.remove(action.node());
+      if (!controller.isCurrent(running.transition())) {
+        controller.requestDecision(Trigger.FENCING_ABANDONED);
+      }
+      if (!retryable) {
+        failedFencings.remove(action.node());
+      }
     }
+  }
+
+  /** Gives the abandoned fencings all their attempts in the next decision, once none is running. */
+  void renewFencingAttempts() {
+    failedFencings
+        .values()
+        .removeIf(
+            attempts ->
+                attempts >= controller.settings().maxFencingAttempts()
+                    && !controller.transitions().isFencing());
   }
 }

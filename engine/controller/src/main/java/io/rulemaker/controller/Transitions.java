@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.scheduler.transition.ConcurrencyLimits;
+import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,6 +85,12 @@ final class Transitions {
   /** Returns when the newest running action was dispatched, in epoch ms; 0 if there is none. */
   long lastDispatchMs() {
     return unfinished.values().stream().mapToLong(Transition::lastDispatchMs).max().orElse(0);
+  }
+
+  boolean isFencing() {
+    return unfinished.values().stream()
+        .flatMap(each -> each.run().underWay().stream())
+        .anyMatch(GraphAction::isFencing);
   }
 
   long longestTimeoutMs(String resource) {

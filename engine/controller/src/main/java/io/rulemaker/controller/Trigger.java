@@ -15,11 +15,16 @@ record Trigger(Kind kind, String text) {
   static final Trigger MIGRATION_CYCLE =
       new Trigger(Kind.MIGRATION_CYCLE, "a dependency cycle prevents a live migration");
 
+  static final Trigger FENCING_ABANDONED =
+      new Trigger(Kind.AFTER_FENCINGS, "a running fencing failed");
+
   enum Kind {
     /** A failure, a loss of quorum or an operator's change. The decision is made at once. */
     URGENT,
     /** An event that typically occurs in bursts. The decision lets short actions finish first. */
     ROUTINE,
+    /** The decision waits for all fencings, or two that keep failing would restart each other. */
+    AFTER_FENCINGS,
     FOLLOW_UP,
     CYCLE,
     MIGRATION_CYCLE

@@ -94,7 +94,7 @@ class MigrationReservationTest extends MutualExclusionSteps {
     beginMigration(OLD, "c");
     cluster.machine("a").step(new MemberInput.Outranked("the test"));
     cluster.run(10_000);
-    submit(new Event.HistoryCleared("db", "c", false));
+    submit(new Event.HistoryCleared("db", null, false));
     assertTrue(calls.contains("monitor"), calls::toString);
     configure("");
     arriveAndLoseSource("c");
@@ -124,9 +124,7 @@ class MigrationReservationTest extends MutualExclusionSteps {
     configure(on("b", OLD.replace("=old", "=new")));
     cluster.machine("a").step(new MemberInput.Outranked("the test"));
     cluster.run(10_000);
-    cluster.fencingWorks(false);
     reboot("c");
-    cluster.fencingWorks(true);
     arriveAndLoseSource("c");
 
     assertRunsOn("b");
@@ -189,9 +187,11 @@ class MigrationReservationTest extends MutualExclusionSteps {
   }
 
   private void reboot(String node) {
+    cluster.fencingWorks(false);
     cluster.machine(node).powerOff();
     cluster.machine(node).start();
     cluster.run(10_000);
+    cluster.fencingWorks(true);
   }
 
   private void arriveAndLoseSource(String target) {

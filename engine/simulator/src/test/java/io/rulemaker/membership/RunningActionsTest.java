@@ -146,6 +146,21 @@ class RunningActionsTest {
   }
 
   @Test
+  void failingFencingsDoNotRestartEachOtherForever() {
+    start("primitive disk stonith:fence_scsi meta provides=unfencing", "");
+    cluster.fencingWorks(false);
+    cluster.machine("c").powerOff();
+    List.of("a", "b").forEach(node -> cluster.machine(node).kill());
+    List.of("a", "b").forEach(node -> cluster.machine(node).start());
+    cluster.run(60_000);
+
+    cluster.fenced.clear();
+    cluster.run(10_000);
+
+    assertEquals(0, cluster.fenced.size());
+  }
+
+  @Test
   void keepsAServiceRunningWhileItsTargetHasNoCapacity() {
     String both =
         (BIG + APP.replace(": b", ": a")).replace("meta allow-migrate=true", "utilization memory=1")

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -150,9 +151,7 @@ final class DispatchChecker implements Watcher {
   private static boolean dependsOn(
       Element cib, Effect.PerformOperation action, Effect.PerformOperation earlier) {
     boolean sameNode = earlier.node().equals(action.node());
-    if (!sameNode
-        && Stream.of(action, earlier)
-            .anyMatch(each -> each.request().meta().containsKey("clone_max"))) {
+    if (!sameNode && Stream.of(action, earlier).anyMatch(each -> isCloned(cib, each.request()))) {
       return false;
     }
     if (isSameResource(action, earlier)) {
@@ -162,6 +161,15 @@ final class DispatchChecker implements Watcher {
     return changesState(action)
         && cib.child("configuration").findAll(any -> true).stream()
             .anyMatch(each -> related(each).containsAll(both));
+  }
+
+  /** The stop of a surplus instance has no meta-attributes of its clone. */
+  private static boolean isCloned(Element cib, OperationRequest request) {
+    return request.meta().containsKey("clone_max")
+        || cib.child("configuration").descendants("clone").stream()
+            .flatMap(clone -> clone.descendants("primitive").stream())
+            .anyMatch(
+                each -> each.id().equals(InstanceIds.stripInstanceNumber(request.resource())));
   }
 
   private static List<String> related(Element element) {

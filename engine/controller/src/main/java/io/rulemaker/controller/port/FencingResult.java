@@ -93,4 +93,10 @@ public record FencingResult(
   public boolean fellBack() {
     return outcome == Outcome.DONE_BY_FALLBACK;
   }
+
+  /** Returns the result of an unfencing that was not dispatched, because a new decision is due. */
+  public static FencingResult withdrawn() {
+    return new FencingResult(
+        Outcome.HELD, "the cluster changed before the action was dispatched", null);
+  }
 }

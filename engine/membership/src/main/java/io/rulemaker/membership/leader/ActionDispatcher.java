@@ -269,7 +269,7 @@ final class ActionDispatcher {
     Controller controller = control.controller();
     if (effect instanceof FenceNode action && controller.isAwaitingResult(action.key())) {
       if (controller.isOutdated(keyOf(action))) {
-        skip(action, Outcome.HELD, OUTDATED);
+        results.add(action.finished(FencingResult.withdrawn()));
       } else {
         fence(action);
       }
