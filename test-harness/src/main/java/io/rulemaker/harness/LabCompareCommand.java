@@ -46,7 +46,7 @@ final class LabCompareCommand extends TemporaryLabCommand {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "5",
-      description = "Number of runs of each failover and scale benchmark (default: 5).")
+      description = "Number of runs of each failover, recovery and scale benchmark (default: 5).")
   private int runs;
 
   @Option(names = "--no-save", description = "Print the results without changing any file.")

@@ -44,6 +44,7 @@ public final class Comparison {
         Stream.of(FailoverCase.values()).flatMap(each -> each.benchmarks().stream()).toList();
     List<Benchmark> all = new ArrayList<>(failovers);
     failovers.stream().map(FailoverBenchmark::tolerance).distinct().forEach(all::add);
+    Stream.of(RecoveryBenchmark.Fault.values()).forEach(each -> all.addAll(each.benchmarks()));
     ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
     if (patterns.isEmpty()) {
       throw new CommandFailure(

@@ -15,6 +15,7 @@ enum Metric {
   PAUSE_MS("tolerated pause"),
   BLACKOUT_MS("tolerated blackout"),
   RESOLUTION_MS("resolution"),
+  RESTART_MS("restart"),
   START_MS("start all resources"),
   CHANGE_MS("change one parameter"),
   DRAIN_MS("drain a node"),
