@@ -56,6 +56,7 @@ final class ClusterInput {
   private final LiveConnector connector;
 
   private List<PolicySource> activePolicies = List.of();
+  private List<String> fencingTargets = List.of();
   private RuntimeFacts runtimeFacts = RuntimeFacts.UNKNOWN;
 
   ClusterInput(Console console, LiveConnector source) {
@@ -121,6 +122,7 @@ final class ClusterInput {
   private Element readLive() {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
+    fencingTargets = state.fencingTargets();
     runtimeFacts = Survival.runtimeFacts(state);
     // A member without a leader reports the last status that it received, which may still show
     // quorum.
@@ -130,6 +132,11 @@ final class ClusterInput {
   /** Returns the subcommand that lists the cluster's resources, for use in error messages. */
   String listing() {
     return isLive() ? "status" : "simulate -x " + source();
+  }
+
+  /** Returns the nodes that the live cluster is fencing. */
+  List<String> fencingTargets() {
+    return fencingTargets;
   }
 
   /** Returns the live cluster's link count and failure timings, which are not in its CIB. */

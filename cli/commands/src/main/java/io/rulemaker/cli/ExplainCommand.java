@@ -61,7 +61,8 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CibException {
     Element cib = input.read();
-    Explainer explainer = Explainer.of(cib, input.policies(), input.now(cib));
+    Explainer explainer =
+        Explainer.of(cib, input.policies(), input.now(cib)).whileFencing(input.fencingTargets());
     Decision decision = explainer.decision();
     EffectivePolicies.warnings(decision.cluster()).forEach(input.output.console::error);
     Resource resource = explainer.find(subject);

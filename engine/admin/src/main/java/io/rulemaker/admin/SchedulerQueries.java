@@ -81,12 +81,15 @@ public final class SchedulerQueries {
   private record Explain(Reply.State state, String id) implements Analysis<Explanation> {
     @Override
     public Explanation run() {
-      return explain(Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), id);
+      return explain(state, id);
     }
   }
 
-  private static Explanation explain(Element cib, PolicySet policies, String id) {
-    Explainer explainer = Explainer.of(cib, policies, Cibs.nowSeconds());
+  private static Explanation explain(Reply.State state, String id) {
+    Element cib = Cibs.upgraded(state.cib());
+    PolicySet policies = EffectivePolicies.of(state.policies());
+    Explainer explainer =
+        Explainer.of(cib, policies, Cibs.nowSeconds()).whileFencing(state.fencingTargets());
     Resource resource = explainer.find(id);
     if (resource == null) {
       throw new AdminException(NOT_FOUND, "Resource '%s' does not exist.", id);

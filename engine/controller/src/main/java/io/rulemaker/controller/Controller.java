@@ -432,7 +432,7 @@ public final class Controller {
     settings = new Settings(new Options(result.properties(), (problem, remedy) -> {}));
     current = transitions.begin(++decisions, result, settings, step);
     List<String> texts = lastCauses.stream().map(Trigger::text).distinct().toList();
-    step.add(new Decided(decisions, texts, result.summary(), current.run().actions()));
+    step.add(new Decided(decisions, texts, current.summary(), current.run().actions()));
     if (transitions.awaitsInherited()) {
       var overdue =
           new ControllerTimer(ControllerTimer.Kind.INHERITED, identity.term(), decisions, 0);

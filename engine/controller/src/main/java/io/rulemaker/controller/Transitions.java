@@ -55,7 +55,11 @@ final class Transitions {
             cib,
             new ActionNames(plan.resourceNames()),
             problem -> step.add(new Effect.Note(problem)));
-    var transition = new Transition(number, plan, waiting, run, records, new HashMap<>());
+    List<String> summary =
+        plan.summary().stream()
+            .map(WaitReasons.of(plan.graph(), plan.dependencies(), waiting, running)::withRemark)
+            .toList();
+    var transition = new Transition(number, plan, waiting, summary, run, records, new HashMap<>());
     unfinished.put(number, transition);
     return transition;
   }

@@ -112,6 +112,14 @@ public sealed interface Reply extends Message {
       nearMisses = Require.copyOrEmpty(nearMisses, "nearMisses");
     }
 
+    /** Returns the nodes whose fencing or unfencing has begun and has no result yet. */
+    public List<String> fencingTargets() {
+      return fencings.stream()
+          .filter(each -> each.outcome().equals("pending"))
+          .map(Fencing::target)
+          .toList();
+    }
+
     /** Creates a state without links, policies, findings, voting details or near misses. */
     public State(
         String node,

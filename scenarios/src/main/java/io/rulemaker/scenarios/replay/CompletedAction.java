@@ -26,7 +26,7 @@ public record CompletedAction(
 
   static boolean changes(String task) {
     return switch (task) {
-      case "probe", "monitor", "notify", "cancel", "delete", "meta-data" -> false;
+      case "probe", "monitor", "notify", "cancel", "delete", "meta-data", "reserve" -> false;
       default -> true;
     };
   }

@@ -54,6 +54,16 @@ class ReplayTest {
   }
 
   @Test
+  void marksARunningMigrationAndOmitsItsReservation() throws ScenarioException {
+    Path file = Path.of("running-actions/failover-during-migration.yaml");
+    Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add));
+
+    String text = String.join("\n", lines);
+    assertTrue(text.contains("( n1 -> n2 )  in progress: migrate_to of guest on n1; "), text);
+    assertFalse(text.contains("reserve guest"), text);
+  }
+
+  @Test
   void reportsUnmetExpectationWithLineNumber() throws ScenarioException, IOException {
     ReplayResult result = run("  - node-lost: n1\n    expect:\n      running: {db: n1}\n");
     assertFalse(result.passed());

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -148,7 +149,7 @@ public final class HealthVerdict {
                 .toList()));
   }
 
-  private static List<String> abridged(List<String> all) {
+  static List<String> abridged(List<String> all) {
     int more = all.size() - MAX_LISTED;
     return more <= 0
         ? all
@@ -176,7 +177,12 @@ public final class HealthVerdict {
     List.copyOf(down).forEach(name -> down.remove(ServiceLocations.promoted(name)));
     RecentCauses causes = RecentCauses.of(state.findings().causes());
     for (String service : down) {
-      Cause cause = causes.outageOf(service).or(() -> causes.recoveryOf(service)).orElse(null);
+      Cause cause =
+          causes
+              .outageOf(service)
+              .or(() -> causes.recoveryOf(service))
+              .map(this::withPendingFencings)
+              .orElse(null);
       String fallback =
           state.settled()
               ? "see 'rulemaker explain " + service.split(" ", 2)[0] + "'"
@@ -194,6 +200,18 @@ public final class HealthVerdict {
               List.of(),
               cause));
     }
+  }
+
+  /** Updates a cause, which describes the moment before the actions of its decision began. */
+  private Cause withPendingFencings(Cause cause) {
+    Cause current = cause;
+    for (String node : state.fencingTargets()) {
+      current =
+          current.reworded(
+              "(?<!\\S)(" + Pattern.quote(node) + " is unclean: it) must be fenced",
+              "$1 is being fenced");
+    }
+    return current;
   }
 
   /**

@@ -64,6 +64,7 @@ public final class StatusDocuments {
     for (FailedOperationEntry failure : FailureSection.failures(cluster)) {
       FailureSection.attributes(failure, view, Times.UTC).forEach(failures.addObject()::put);
     }
+    json.set("waiting", MAPPER.valueToTree(WaitingAction.of(state, cluster)));
     json.set("fencings", MAPPER.valueToTree(state.fencings()));
     PolicyRecord policies = PolicyRecord.of(state.cib());
     json.put("undecided", policies.undecided());

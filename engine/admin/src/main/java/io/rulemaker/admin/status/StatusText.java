@@ -67,17 +67,24 @@ public record StatusText(
     all.addAll(sections);
     StatusSections.writeHeader(view, out);
     StatusSections.write(byNode ? view.with(Show.BY_NODE) : view, Page.ofText(out), all);
-    if (!hints.isEmpty()) {
-      out.spacer();
-      out.begin("Action Required");
-      hints.forEach(out::item);
-      out.end();
-    }
+    List<String> waiting =
+        WaitingAction.of(state, cluster).stream().map(WaitingAction::message).toList();
+    section("Waiting Actions", HealthVerdict.abridged(waiting), out);
+    section("Action Required", hints, out);
     fencings(state.fencings(), out);
     if (notes) {
       out.spacer();
       out.begin("Notes");
       state.notes().forEach(out::item);
+      out.end();
+    }
+  }
+
+  private static void section(String title, List<String> items, OutlineWriter out) {
+    if (!items.isEmpty()) {
+      out.spacer();
+      out.begin(title);
+      items.forEach(out::item);
       out.end();
     }
   }

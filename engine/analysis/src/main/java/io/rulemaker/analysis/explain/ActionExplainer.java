@@ -118,6 +118,9 @@ record ActionExplainer(Cluster cluster, PlacementReasons recording, TransitionOu
     if (reasons.isEmpty()) {
       reasons.add(!action.required() ? "no other action requires it" : "it was requested");
     }
+    outcome.waits().all().stream()
+        .filter(wait -> wait.action().id() == action.id)
+        .forEach(wait -> reasons.add(wait.reason()));
     return reasons;
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Factor;
 import io.rulemaker.controller.report.Factor.Type;
@@ -24,6 +25,7 @@ import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.OutOfService;
+import io.rulemaker.scheduler.summary.TransitionSummary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,6 +39,7 @@ public final class Explainer {
   private final PlacementReasons recording;
   private final Decision decision;
   private final FiredRules rules;
+  private Collection<String> fencingTargets = List.of();
   private TransitionOutcome outcome;
   private CauseFinder causes;
 
@@ -56,6 +59,13 @@ public final class Explainer {
     return new Explainer(scheduler.decide(cluster, ScoreListener.NONE), recording);
   }
 
+  /** Returns an explainer that knows the pending fencings, which a CIB does not record. */
+  public Explainer whileFencing(Collection<String> targets) {
+    Explainer copy = new Explainer(decision, recording);
+    copy.fencingTargets = targets;
+    return copy;
+  }
+
   public Decision decision() {
     return decision;
   }
@@ -67,15 +77,18 @@ public final class Explainer {
 
   /** Returns the cause of each action in the transition summary, in the same order. */
   public List<Cause> actionCauses() {
+    WaitReasons waits = outcome().waits();
     return Stream.concat(
-            decision.summary().fencings().stream().map(each -> causes().of(each)),
-            decision.summary().rows().stream().map(each -> causes().of(each)))
+            decision.summary().fencings().stream()
+                .map(each -> causes().of(each).withRemark(waits.ofNode(each.node().name))),
+            decision.summary().rows().stream().map(this::actionCause))
         .toList();
   }
 
   /**
    * Returns a cause for each of the given services that is down after the transition. A promoted
-   * role, {@code NAME (promoted)}, is omitted if no instance runs.
+   * role, {@code NAME (promoted)}, is omitted if no instance runs, and so is a service whose state
+   * depends on a running operation.
    */
   public List<Cause> outageCauses(Collection<String> services) {
     List<Cause> outages = new ArrayList<>();
@@ -83,9 +96,20 @@ public final class Explainer {
       String id = service.split(" ", 2)[0];
       causes()
           .ofOutage(service, ResourceNames.resolve(cluster, id), !id.equals(service))
+          .filter(any -> !outcome().waits().isChanging(id))
           .ifPresent(outages::add);
     }
     return outages;
+  }
+
+  private Cause actionCause(TransitionSummary.Row row) {
+    Cause cause = causes().of(row);
+    if (outcome().waits().isUndecided(cause.subject())) {
+      List<Factor> failures =
+          cause.origin().stream().filter(each -> each.type() == Type.FAILURE).toList();
+      cause = Cause.of(cause.subject(), "Wait", failures, List.of());
+    }
+    return cause.withRemark(outcome().waits().ofResource(cause.subject()));
   }
 
   private CauseFinder causes() {
@@ -114,7 +138,7 @@ public final class Explainer {
     return decision.summary().rows().stream()
         .filter(row -> row.resource() == resource)
         .findFirst()
-        .map(causes()::of)
+        .map(this::actionCause)
         .map(
             action ->
                 action.target().isEmpty()
@@ -224,7 +248,7 @@ public final class Explainer {
 
   private TransitionOutcome outcome() {
     if (outcome == null) {
-      outcome = new TransitionOutcome(decision);
+      outcome = new TransitionOutcome(decision, fencingTargets);
     }
     return outcome;
   }
@@ -262,6 +286,11 @@ public final class Explainer {
           .forEach(notes::add);
     }
     if (asked) {
+      outcome().waits().all().stream()
+          .filter(
+              wait ->
+                  resource.primitives().stream().anyMatch(each -> each.id.equals(wait.subject())))
+          .forEach(wait -> notes.add(wait.message()));
       notes.addAll(describeAwaitedFencing(resource));
     }
     if (resource instanceof Primitive) {

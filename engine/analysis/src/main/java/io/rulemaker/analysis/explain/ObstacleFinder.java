@@ -161,8 +161,11 @@ final class ObstacleFinder {
   }
 
   private String describeCause(Node node) {
-    if (node.unclean() && outcome.fences(node)) {
+    if (node.unclean() && outcome.waits().isFencing(node.name)) {
       return ": it is being fenced";
+    }
+    if (node.unclean() && outcome.fences(node)) {
+      return ": it must be fenced";
     }
     if (node.connection() != null && !node.online()) {
       // A remote node comes online when its connection resource starts.

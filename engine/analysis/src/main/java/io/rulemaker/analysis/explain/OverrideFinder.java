@@ -59,7 +59,8 @@ final class OverrideFinder {
   private Optional<TransitionOutcome> decide(PolicySet policies) {
     try {
       return Optional.of(
-          new TransitionOutcome(Explainer.of(cluster.cib, policies, cluster.now).decision()));
+          new TransitionOutcome(
+              Explainer.of(cluster.cib, policies, cluster.now).decision(), List.of()));
     } catch (PolicyFailure e) {
       return Optional.empty();
     }

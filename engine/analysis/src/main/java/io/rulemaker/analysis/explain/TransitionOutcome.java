@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Action;
@@ -13,6 +14,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,11 +27,13 @@ import java.util.stream.Stream;
  */
 final class TransitionOutcome {
   private final Cluster cluster;
+  private final WaitReasons waits;
   private final FenceDeviceCoverage coverage;
   private final Map<Primitive, Map<Node, Role>> places = new HashMap<>();
   private final Set<Action> executed = new HashSet<>();
 
-  TransitionOutcome(Decision decision) {
+  TransitionOutcome(Decision decision, Collection<String> fencingTargets) {
+    this.waits = WaitReasons.of(decision, fencingTargets);
     this.cluster = decision.cluster();
     this.coverage = new FenceDeviceCoverage(cluster);
     cluster.primitives().forEach(primitive -> places.put(primitive, PlacementText.now(primitive)));
@@ -46,6 +50,10 @@ final class TransitionOutcome {
    */
   Map<Node, Role> of(Resource resource) {
     return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
+  }
+
+  WaitReasons waits() {
+    return waits;
   }
 
   /** Counts the named primitives that end on their assigned node with at least a role. */

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.GraphXml;
@@ -31,14 +32,15 @@ public record DecisionDifference(
   /** Compares a recorded decision with a new one, including their graphs. */
   public static DecisionDifference between(Recording.Decided then, Decision now) {
     DecisionDifference difference;
-    if (then.summary().equals(now.summary().lines())) {
+    List<String> summary = WaitReasons.withoutRemarks(then.summary());
+    if (summary.equals(now.summary().lines())) {
       TransitionGraph recorded = GraphXml.read(then.graph());
       if (recorded.equals(now.graph())) {
         return new DecisionDifference(List.of(), List.of(), false);
       }
       difference = of(actions(recorded), actions(now.graph()));
     } else {
-      difference = of(then.summary(), now.summary().lines());
+      difference = of(summary, now.summary().lines());
     }
     return difference.none() ? new DecisionDifference(List.of(), List.of(), true) : difference;
   }

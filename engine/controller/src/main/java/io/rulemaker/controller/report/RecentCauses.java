@@ -36,9 +36,9 @@ public record RecentCauses(List<Explained> decisions) implements AnalysisResult 
       causes = Require.all(causes, "causes");
     }
 
-    /** Returns a digest of a transition summary that ignores its layout. */
+    /** Returns a digest of a transition summary that ignores its layout and remarks. */
     public static int digestOf(List<String> summary) {
-      return String.join("", summary).replace(" ", "").hashCode();
+      return String.join("", summary).replaceAll("\\[[^\\]]*]| ", "").hashCode();
     }
   }
 
@@ -82,7 +82,8 @@ public record RecentCauses(List<Explained> decisions) implements AnalysisResult 
         .findFirst();
   }
 
-  private Stream<Cause> latest() {
+  /** Returns the causes of the latest decision. */
+  public Stream<Cause> latest() {
     return decisions.stream()
         .skip(Math.max(0, decisions.size() - 1))
         .flatMap(each -> each.causes.stream());

@@ -46,15 +46,32 @@ public final class ConcurrencyLimits {
         && (total >= batch || jobsByNode.getOrDefault(action.node(), 0) >= nodeJobs);
   }
 
+  /** Names the limit that keeps an action from starting; null if there is none. */
+  public String reachedBy(GraphAction action) {
+    if (isFullFor(action)) {
+      return total >= batch ? "batch-limit" : "node-action-limit";
+    }
+    return isMigration(action)
+            && (migrationsByNode.getOrDefault(action.meta().get("migrate_source"), 0) >= migrations
+                || migrationsByNode.getOrDefault(action.meta().get("migrate_target"), 0)
+                    >= migrations)
+        ? "migration-limit"
+        : null;
+  }
+
+  /** Counts an action that is already running. The peer is null except in a live migration. */
+  public void occupy(String node, String peer) {
+    total++;
+    add(jobsByNode, node, 1);
+    if (peer != null) {
+      add(migrationsByNode, node, 1);
+      add(migrationsByNode, peer, 1);
+    }
+  }
+
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {
-    if (isFullFor(action)) {
-      return false;
-    }
-    if (isMigration(action)
-        && (migrationsByNode.getOrDefault(action.meta().get("migrate_source"), 0) >= migrations
-            || migrationsByNode.getOrDefault(action.meta().get("migrate_target"), 0)
-                >= migrations)) {
+    if (reachedBy(action) != null) {
       return false;
     }
     change(action, 1);

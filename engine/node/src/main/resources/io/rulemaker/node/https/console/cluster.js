@@ -19,6 +19,7 @@ export function cluster({state}) {
         each.kind === 'outage' ? outage(each) : problem(each, state),
         each.kind === 'failed' && user.role === 'operator' && agentOutput(status.failures),
       ]),
+      status.waiting?.length > 0 && waitingActions(status.waiting),
       status.survival?.verdict.answer === 'no' && status.problems[0].kind !== 'outage' && h('a', {class: 'problem next', href: '#/failures'},
         h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
@@ -55,6 +56,11 @@ function outage({message, subjects: [service], cause}) {
     h('div', {}, h('b', {}, headline), factors.length > 0 && factors.length <= MAX_FACTORS
       ? h('ul', {}, factors.map(text => h('li', {}, text))) : h('p', {}, reason)),
     h('a', {class: 'more', href: path('resource', service.split(' ')[0])}, t('details'), ' →'));
+}
+
+function waitingActions(waiting) {
+  return h('div', {class: 'problem info'}, h('div', {}, h('b', {}, t('waitingActions')),
+    h('ul', {}, waiting.slice(0, 10).map(each => h('li', {}, each.message)), waiting.length > 10 && h('li', {}, '…'))));
 }
 
 /** Names the services that are down, on the other pages. */

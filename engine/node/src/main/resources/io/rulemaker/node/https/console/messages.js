@@ -78,6 +78,7 @@ const messages = {
   policies: ['Policies', '策略', 'ポリシー'],
   prepare: ['Prerequisites on every node:', '请先在每个节点上准备：', '事前に各ノードで必要：'],
   preview: ['Preview', '查看其效果', '効果を見る'],
+  waitingActions: ['Waiting actions', '等待中的操作', '待機中の操作'],
   problems: ['Problems', '需要处理的问题', '対応が必要なこと'],
   promote: ['Promote', '提升', '昇格'],
   promoted: ['promoted', '主', '昇格'],
