@@ -8,6 +8,7 @@ import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.WakeUp;
+import io.rulemaker.scheduler.config.RecurringDates;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
@@ -103,7 +104,7 @@ public record TransitionPlan(
         cluster.options().fencingEnabled,
         cluster.unfencingInUse(),
         cluster.noQuorumPolicy(),
-        cluster.recheckAt(),
+        RecurringDates.recheckAt(cluster),
         dependence.exists(),
         cluster
             .policies

@@ -66,6 +66,11 @@ public final class Dates {
     }
   }
 
+  /** Returns whether a text, which may be null, is a time without a date. */
+  public static boolean isTimeOfDay(String text) {
+    return text != null && TIME_ONLY.matcher(text.strip()).matches();
+  }
+
   /** Removes the UTC offset from a date and time. Any other text is returned unchanged. */
   public static String withoutOffset(String text) {
     Matcher matcher = DATE_TIME.matcher(text.strip());

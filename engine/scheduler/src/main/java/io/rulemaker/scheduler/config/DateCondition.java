@@ -45,7 +45,7 @@ public final class DateCondition {
   /**
    * The fields of a {@code date_spec}. The first field that is out of range determines the timing.
    */
-  private static final List<Map.Entry<String, TemporalField>> FIELDS =
+  static final List<Map.Entry<String, TemporalField>> FIELDS =
       List.of(
           Map.entry("years", ChronoField.YEAR),
           Map.entry("months", ChronoField.MONTH_OF_YEAR),
@@ -61,6 +61,7 @@ public final class DateCondition {
   private DateCondition() {}
 
   static boolean passes(Cluster cluster, Element condition) {
+    cluster.evaluatedDates.add(condition);
     return timing(cluster, condition) == Timing.WITHIN;
   }
 
@@ -191,6 +192,17 @@ public final class DateCondition {
 
   private static Timing compare(Cluster cluster, Element spec, String field, int value) {
     String range = spec.get(field);
+    Timing timing = compare(range, value);
+    if (timing == Timing.MALFORMED) {
+      malformed(
+          cluster,
+          spec,
+          "invalid %s '%s', expected a number or a range such as 1-5".formatted(field, range));
+    }
+    return timing;
+  }
+
+  static Timing compare(String range, int value) {
     int dash = range.indexOf('-');
     String low = dash < 0 ? range : range.substring(0, dash);
     String high = dash < 0 ? range : range.substring(dash + 1);
@@ -200,10 +212,7 @@ public final class DateCondition {
         (from.isPresent() || (low.isEmpty() && to.isPresent()))
             && (to.isPresent() || (high.isEmpty() && from.isPresent()));
     if (!valid) {
-      return malformed(
-          cluster,
-          spec,
-          "invalid %s '%s', expected a number or a range such as 1-5".formatted(field, range));
+      return Timing.MALFORMED;
     }
     if (value < from.orElse(Long.MIN_VALUE)) {
       return Timing.EARLY;

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -125,6 +126,10 @@ public final class Cluster {
   private QuorumPolicy noQuorumPolicy = QuorumPolicy.STOP;
   private boolean fencingAvailable;
   private boolean unfencingInUse;
+
+  /** The {@code <date_expression>} elements that have been evaluated. */
+  public final Set<Element> evaluatedDates = new LinkedHashSet<>();
+
   private long recheckAt = Long.MAX_VALUE;
   private Map<String, Clone> clonesByHistoryName;
   private final Map<String, Action> actionsWithoutResource = new HashMap<>();
