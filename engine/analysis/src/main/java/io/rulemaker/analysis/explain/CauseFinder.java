@@ -8,6 +8,7 @@ import io.rulemaker.controller.report.Factor.Impact;
 import io.rulemaker.controller.report.Factor.Type;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -109,7 +110,10 @@ final class CauseFinder {
         target);
   }
 
-  private Factor failure(Resource resource, Node node) {
+  private Factor failure(Resource resource, Node current) {
+    // After a failed migration, either of its nodes may count as the current one.
+    FailedMigration migration = resource.seen.failedMigration();
+    Node node = migration == null ? current : migration.failedOn();
     return Factor.of(
         Type.FAILURE,
         resource.id,

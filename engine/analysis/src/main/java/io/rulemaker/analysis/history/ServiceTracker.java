@@ -289,7 +289,8 @@ final class ServiceTracker {
     } else if (request.is(Task.MONITOR)) {
       states.monitorFailed(instance, fromMs - request.intervalMs(), toMs, request.recurring());
     } else {
-      states.interrupted(instance, fromMs, toMs);
+      // A service keeps running on the source while it is being copied to the target.
+      states.interrupted(instance, request.is(Task.MIGRATE_TO) ? toMs : fromMs, toMs);
     }
     if (state == STOPPED) {
       states.stopped(instance, toMs, toMs);

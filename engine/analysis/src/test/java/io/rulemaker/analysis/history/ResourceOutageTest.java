@@ -6,6 +6,8 @@ import io.rulemaker.controller.report.Incident;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which operation results show that a service was down. */
 class ResourceOutageTest extends TimelineScript {
@@ -91,6 +93,18 @@ class ResourceOutageTest extends TimelineScript {
     loss(60_000, "s2");
 
     assertEquals("s2 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60000, s2", "60000, s1", "3000, s2"})
+  void outageExcludesTheDurationOfAFailedMigration(long tookMs, String recoveredOn) {
+    webRunsOn("s1");
+    operation(70_000, "migrate_to", "web", "s1", 1, tookMs);
+    operation(71_000, "stop", "web", "s2", 0, 900);
+    operation(72_000, "stop", "web", "s1", 0, 1_900);
+    operation(76_000, "start", "web", recoveredOn, 0, 4_000);
+
+    assertEquals(web("s1", recoveredOn, 70_000, 70_000, 76_000), outages());
   }
 
   private void migrate(long atMs, String task, String node) {

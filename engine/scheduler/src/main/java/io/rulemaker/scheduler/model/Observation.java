@@ -50,6 +50,7 @@ public final class Observation {
   private String historyName;
   private Task pendingTask;
   private Node pendingNode;
+  private FailedMigration failedMigration;
   private Lock lock;
   private long failureTimeoutMs;
 
@@ -177,6 +178,15 @@ public final class Observation {
   public void migrate(Node source, Node target) {
     migrationSource = source;
     migrationTarget = target;
+  }
+
+  /** Returns the failed migration that still requires recovery, or null if there is none. */
+  public FailedMigration failedMigration() {
+    return failedMigration;
+  }
+
+  public void setFailedMigration(FailedMigration migration) {
+    failedMigration = migration;
   }
 
   /** Disallows live migration even if it is configured (ST-37). */

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.status;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Primitive;
@@ -186,6 +187,8 @@ final class MigrationHistory {
       addIfUnfenced(history.resource, target, departure);
       if (target != null && target.online()) {
         Activation.activate(cluster, history.resource, target, false);
+        history.resource.seen.setFailedMigration(
+            new FailedMigration(history.node, target, history.node));
       }
     } else if (!hasStateChangedSince(id, route.source, departure)) {
       history.resource.seen.addDanglingSource(history.node);
@@ -207,6 +210,8 @@ final class MigrationHistory {
       Node source = cluster.nodes.named(route.source);
       if (source != null && source.online()) {
         Activation.activate(cluster, history.resource, source, true);
+        history.resource.seen.setFailedMigration(
+            new FailedMigration(source, history.node, history.node));
       }
     }
   }

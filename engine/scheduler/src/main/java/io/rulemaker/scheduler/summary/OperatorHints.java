@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.summary;
 
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.ArrayList;
@@ -54,6 +55,15 @@ public final class OperatorHints {
         || migrates
         || resource.config.fenceDevice()
         || resource.config.remoteConnection()) {
+      return;
+    }
+    FailedMigration failed = resource.seen.failedMigration();
+    if (failed != null) {
+      hints.add(
+          "Live migration of %s from %s to %s failed, so it may be active on both nodes: "
+                  .formatted(resource, failed.source(), failed.target())
+              + "run 'rulemaker node output %s' on %s to see the agent's output"
+                  .formatted(resource.historyId(), failed.failedOn()));
       return;
     }
     boolean unit =
