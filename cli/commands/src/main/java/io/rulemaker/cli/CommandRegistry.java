@@ -25,12 +25,14 @@ import io.rulemaker.cli.live.StatusCommand;
 import io.rulemaker.cli.live.TicketCommand;
 import io.rulemaker.cli.node.NodeServiceCommands;
 import io.rulemaker.cli.node.WitnessCommand;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
 
 /**
@@ -88,7 +90,7 @@ final class CommandRegistry {
     List<String> names = new ArrayList<>(NAMES);
     names.addAll(extraCommands.keySet());
     if (names.contains(first) && !first.equals("completion")) {
-      add(root, first, extraCommands, factory);
+      add(root, first, args.length > 1 ? args[1] : "", extraCommands, factory);
       List<CommandLine> path = resolve(root, args);
       int depth = path.size() - 1;
       if (path.get(depth).getSubcommands().isEmpty()
@@ -98,14 +100,18 @@ final class CommandRegistry {
       }
       names.remove(first);
     }
-    names.forEach(name -> add(root, name, extraCommands, factory));
+    names.forEach(name -> add(root, name, "", extraCommands, factory));
   }
 
   private static void add(
-      CommandLine root, String name, Map<String, Class<?>> extraCommands, IFactory factory) {
+      CommandLine root,
+      String name,
+      String subcommand,
+      Map<String, Class<?>> extraCommands,
+      IFactory factory) {
     Class<?> extra = extraCommands.get(name);
     root.addSubcommand(
-        name, extra == null ? create(name, factory) : new CommandLine(extra, factory));
+        name, extra == null ? create(name, subcommand, factory) : new CommandLine(extra, factory));
   }
 
   /** Returns the root, followed by each command that the leading arguments name. */
@@ -142,9 +148,25 @@ final class CommandRegistry {
     return words.toArray(String[]::new);
   }
 
-  private static CommandLine create(String name, IFactory factory) {
+  /**
+   * Creates a command. A group that sets {@code addMethodSubcommands = false} gets only the
+   * requested subcommand, or all of them if none has that name.
+   */
+  private static CommandLine create(String name, String subcommand, IFactory factory) {
     List<Class<?>> classes = classes(name);
     CommandLine command = new CommandLine(classes.get(0), factory);
+    if (!classes.get(0).getAnnotation(Command.class).addMethodSubcommands()) {
+      Optional<Method> requested =
+          classes.stream()
+              .flatMap(part -> CommandLine.getCommandMethods(part, null).stream())
+              .filter(method -> method.getAnnotation(Command.class).name().equals(subcommand))
+              .findFirst();
+      if (requested.isPresent()) {
+        return command.addSubcommand(new CommandLine(requested.get(), factory));
+      }
+      CommandLine.getCommandMethods(classes.get(0), null)
+          .forEach(method -> command.addSubcommand(new CommandLine(method, factory)));
+    }
     for (Class<?> part : classes.subList(1, classes.size())) {
       Collection<CommandLine> subcommands =
           new CommandLine(part, factory).getSubcommands().values();

@@ -327,9 +327,17 @@ public final class Element {
    */
   public List<Element> findAll(Predicate<Element> condition) {
     List<Element> found = new ArrayList<>();
-    walk(found::add);
-    found.removeIf(condition.negate());
+    collect(condition, found);
     return found;
+  }
+
+  private void collect(Predicate<Element> condition, List<Element> found) {
+    if (condition.test(this)) {
+      found.add(this);
+    }
+    for (int i = 0; i < children.size(); i++) {
+      children.get(i).collect(condition, found);
+    }
   }
 
   /** Visits this element and all its descendants, in pre-order. */

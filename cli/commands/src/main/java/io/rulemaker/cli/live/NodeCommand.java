@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that show and change the state and attributes of nodes in the running cluster. */
-@Command(name = "node", description = "Show cluster nodes and manage their state and attributes.")
+@Command(
+    name = "node",
+    addMethodSubcommands = false,
+    description = "Show cluster nodes and manage their state and attributes.")
 public final class NodeCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List all nodes with their state.")

@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
 /** Commands that show resources and their settings. */
 @Command(
     name = "resource",
+    addMethodSubcommands = false,
     description = "Show, move, start, stop and configure cluster resources.")
 public final class ResourceCommand extends ClusterChangeCommand {
 

@@ -8,7 +8,6 @@ import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibVersion;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
@@ -178,9 +177,7 @@ public final class ChangeContext {
       String description = change.apply(edit, state);
       Element before = state.cib().child("configuration");
       CibVersion version = CibVersion.of(state.cib());
-      if (requestedAdminEpoch == null
-          && before != null
-          && CibWriter.write(before).equals(CibWriter.write(edit.result()))) {
+      if (requestedAdminEpoch == null && before != null && before.contentEquals(edit.result())) {
         note("Nothing to change: the configuration is already as requested.");
         if (await) {
           await(version, ExpectedState.of(edit.tree().named()));

@@ -6,6 +6,7 @@ import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.analysis.TrialDecision;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
@@ -43,7 +44,7 @@ record ChangeValidator(
    * @param local whether the member's agents are on this machine and can be inspected
    */
   void validate(Element configuration, boolean thorough, boolean local) {
-    Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
+    Element changed = proposed(configuration);
     boolean watchdogs = watchdog(changed).isEnabled();
     boolean fences = ClusterProperties.of(changed, Cibs.nowSeconds()).fencingEnabled();
     if (fences && watchdogs != watchdog(state.cib()).isEnabled()) {
@@ -59,7 +60,10 @@ record ChangeValidator(
     // A new cluster has fencing enabled and no device, which its first resources do not cause.
     boolean first = addsFirstResources(changed);
     List<Problem> errors =
-        newErrors(changed, error -> force || (first && error.code() == Code.NO_FENCE_DEVICE));
+        newErrors(
+            configuration,
+            changed,
+            error -> force || (first && error.code() == Code.NO_FENCE_DEVICE));
     if (!errors.isEmpty()) {
       throw rejected(summary(errors));
     }
@@ -72,7 +76,8 @@ record ChangeValidator(
     // A forced change evaluates no custom policy, so that a faulty one cannot block a repair.
     boolean hasPolicies = !state.policies().isEmpty() || !ConfiguredPolicies.of(changed).isEmpty();
     if (thorough && !force && hasPolicies) {
-      String problem = analyzer.run(new PolicyValidator(state, changed));
+      Element withHistories = Cibs.with(Cibs.upgraded(state.cib()), changed.child("configuration"));
+      String problem = analyzer.run(new PolicyValidator(state, withHistories));
       if (problem != null) {
         throw rejected(problem);
       }
@@ -86,9 +91,7 @@ record ChangeValidator(
   void validateStep(Element configuration) {
     List<Problem> errors;
     try {
-      errors =
-          newErrors(
-              Cibs.upgraded(Cibs.with(state.cib(), configuration)), IntermediateStates::includes);
+      errors = newErrors(configuration, proposed(configuration), IntermediateStates::includes);
     } catch (AdminException e) {
       if (e.kind() != AdminException.Kind.TRY_AGAIN) {
         throw e;
@@ -132,9 +135,12 @@ record ChangeValidator(
   }
 
   /** Returns the new errors that are not tolerated, and warns about all other new problems. */
-  private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
+  private List<Problem> newErrors(
+      Element configuration, Element changed, Predicate<Problem> tolerated) {
     List<Problem> errors = new ArrayList<>();
-    for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
+    Analyzer verifier = isCheap(configuration) ? Analyzer.IN_PROCESS : analyzer;
+    for (Problem problem :
+        verifier.run(new NewProblems(Cibs.withoutHistories(state.cib()), changed))) {
       if (problem.severity() == Severity.ERROR && !tolerated.test(problem)) {
         errors.add(problem);
       } else {
@@ -144,12 +150,32 @@ record ChangeValidator(
     return errors;
   }
 
+  private Element proposed(Element configuration) {
+    return Cibs.upgrade(Cibs.with(Cibs.withoutHistories(state.cib()), configuration), notice -> {});
+  }
+
+  /**
+   * Returns whether validation needs no worker process, whose start would take much longer. The
+   * change must be small, and no constraint may expand to many pairs of resources.
+   */
+  private boolean isCheap(Element configuration) {
+    return configuration.findAll(ChangeValidator::selectsManyResources).isEmpty()
+        && !new TrialDecision(state.cib(), configuration, null).isNeeded();
+  }
+
+  private static boolean selectsManyResources(Element element) {
+    return element.is("resource_set")
+        || element.is("tag")
+        || element.is("template")
+        || element.has("rsc-pattern");
+  }
+
   private static String summary(List<Problem> errors) {
     return errors.get(0) + (errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "");
   }
 
   /** Finds the problems of the changed CIB that the current one does not have. */
-  private record NewProblems(Element current, Element changed) implements Analysis<List<Problem>> {
+  record NewProblems(Element current, Element changed) implements Analysis<List<Problem>> {
     @Override
     public List<Problem> run() {
       List<Problem> problems = new ArrayList<>(ConfigurationVerifier.verify(changed));

@@ -49,6 +49,17 @@ public final class Cibs {
     return changed;
   }
 
+  /** Returns a copy of a CIB without the operation histories, which are most of a large CIB. */
+  public static Element withoutHistories(Element cib) {
+    Element copy = cib.copyWithoutChildren();
+    for (Element child : cib.children()) {
+      if (!child.is("lrm")) {
+        copy.add(child.is("configuration") ? child.copy() : withoutHistories(child));
+      }
+    }
+    return copy;
+  }
+
   /** Returns the scheduler's view of a CIB at the current time, under the built-in policies. */
   public static Cluster observe(Element cib) {
     return observe(cib, PolicySet.builtIn());

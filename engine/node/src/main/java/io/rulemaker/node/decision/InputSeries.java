@@ -4,8 +4,11 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.host.ThreadPriority;
 import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,11 +83,13 @@ public final class InputSeries implements AutoCloseable {
       Path unfinished = directory.resolve(series + ".unfinished");
       // The default block size needs 8 MB, which would cause a full garbage collection during a
       // failover.
-      try (OutputStream out =
+      try (OutputStream compressed =
           new BZip2CompressorOutputStream(
               new BufferedOutputStream(Files.newOutputStream(unfinished)),
               BZip2CompressorOutputStream.MIN_BLOCKSIZE)) {
-        out.write(CibWriter.write(input.cib()).getBytes(StandardCharsets.UTF_8));
+        Writer out = new BufferedWriter(new OutputStreamWriter(compressed, StandardCharsets.UTF_8));
+        CibWriter.write(input.cib(), out);
+        out.flush();
       }
       Path file = directory.resolve(series + "-" + number + ".bz2");
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
