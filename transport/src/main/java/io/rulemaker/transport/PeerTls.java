@@ -7,6 +7,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
@@ -100,6 +101,12 @@ public final class PeerTls {
     socket.setUseClientMode(false);
     socket.setNeedClientAuth(true);
     socket.setEnabledProtocols(new String[] {PROTOCOL});
+    // The services run without the optimizing JIT compiler, and so without the CPU's AES
+    // instructions. AES-GCM then takes five times as long as ChaCha20-Poly1305.
+    socket.setEnabledCipherSuites(
+        Stream.of(socket.getEnabledCipherSuites())
+            .sorted(Comparator.comparing(suite -> !suite.equals("TLS_CHACHA20_POLY1305_SHA256")))
+            .toArray(String[]::new));
     return socket;
   }
 

@@ -116,6 +116,23 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
+  void prefersChaCha20ButAcceptsAes() throws Exception {
+    group.start("a");
+    String aes = "TLS_AES_256_GCM_SHA384";
+    String chaCha = "TLS_CHACHA20_POLY1305_SHA256";
+
+    assertEquals(chaCha, negotiate(aes, chaCha));
+    assertEquals(aes, negotiate(aes));
+  }
+
+  private String negotiate(String... suites) throws Exception {
+    try (SSLSocket socket = encrypted(keys.identity("d").key().tls(chain -> {}), "a")) {
+      socket.setEnabledCipherSuites(suites);
+      return socket.getSession().getCipherSuite();
+    }
+  }
+
+  @Test
   void rejectsClientWithoutCertificate() throws Exception {
     group.start("a");
     try (SSLSocket socket = encrypted(anonymousContext(), "a")) {
