@@ -17,6 +17,7 @@ enum Metric {
   RESOLUTION_MS("resolution"),
   RESTART_MS("restart"),
   START_MS("start all resources"),
+  FIRST_CHANGE_MS("first change after an idle period"),
   CHANGE_MS("change one parameter"),
   DRAIN_MS("drain a node"),
   POWER_LOSS_MS("leader loses power"),
@@ -31,7 +32,8 @@ enum Metric {
   static final List<Metric> TOLERANCES = List.of(PAUSE_MS, BLACKOUT_MS);
 
   /** The operations that are timed on a cluster with many resources. */
-  static final List<Metric> OPERATIONS = List.of(START_MS, CHANGE_MS, DRAIN_MS, POWER_LOSS_MS);
+  static final List<Metric> OPERATIONS =
+      List.of(START_MS, FIRST_CHANGE_MS, CHANGE_MS, DRAIN_MS, POWER_LOSS_MS);
 
   final String label;
 

@@ -67,7 +67,13 @@ final class ScaleRun {
   /** Runs the operations until one exceeds the time limit. */
   Run measure() throws LabException {
     for (LabIo.Task step :
-        List.<LabIo.Task>of(this::start, this::idle, this::change, this::drain, this::powerOff)) {
+        List.<LabIo.Task>of(
+            this::start,
+            this::idle,
+            () -> change(Metric.FIRST_CHANGE_MS, "r1"),
+            () -> change(Metric.CHANGE_MS, "r2"),
+            this::drain,
+            this::powerOff)) {
       if (timedOut == null) {
         perform(step);
       }
@@ -102,12 +108,12 @@ final class ScaleRun {
   }
 
   /** Changes the name of one state file, which restarts its resource. */
-  private void change() throws LabException {
+  private void change(Metric metric, String resource) throws LabException {
     String leader = leader();
-    expectedFiles.remove(StateFiles.name("r1"));
-    expectedFiles.add(StateFiles.name("changed"));
-    String file = StateFiles.DIRECTORY + "/" + StateFiles.name("changed");
-    time(Metric.CHANGE_MS, hosts, () -> stack.setParameter(lab, leader, "r1", "state", file));
+    expectedFiles.remove(StateFiles.name(resource));
+    expectedFiles.add(StateFiles.name("changed-" + resource));
+    String file = StateFiles.DIRECTORY + "/" + StateFiles.name("changed-" + resource);
+    time(metric, hosts, () -> stack.setParameter(lab, leader, resource, "state", file));
   }
 
   /** Drains a follower, which then stays online without resources. */
