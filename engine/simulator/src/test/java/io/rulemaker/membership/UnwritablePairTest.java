@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -43,6 +44,19 @@ class UnwritablePairTest {
     cluster.machine("a").diskWorks(false);
 
     move("b", "witness=w");
+  }
+
+  @Test
+  void memberWhoseWritesFailSlowlyFollowsTheNextLeader() {
+    cluster = ScriptedCluster.three(false);
+    cluster.virtual.machine("c").disk().setExtraLatency(500);
+    cluster.machine("c").diskWorks(false);
+
+    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    cluster.run(60_000);
+
+    assertEquals(cluster.machine("a").state().term(), cluster.machine("c").state().term());
+    assertTrue(cluster.machine("c").state().quorate());
   }
 
   @Test

@@ -150,6 +150,9 @@ final class VoteRequestHandler {
       return;
     }
     out.send(candidate, new MemberMessage.VotePending(request.term()));
+    if (request.term() == disk.promised() && disk.isBusy()) {
+      return; // One write for each repeated request would never let a slow disk become idle.
+    }
     disk.vote(
         request.term(),
         problem -> {
