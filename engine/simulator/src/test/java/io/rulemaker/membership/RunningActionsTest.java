@@ -243,6 +243,23 @@ class RunningActionsTest {
   }
 
   @Test
+  void nodeStopsAForgottenStartBeforeItLeaves() {
+    String noProbes = "property enable-startup-probes=false;";
+    start(noProbes, "start big");
+    configure(noProbes + BIG);
+    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    cluster.run(10_000);
+
+    configure(noProbes + BIG + ban("big", "b"));
+    submit(new Command.SubmitEvent(new Event.HistoryCleared("big", null, false)));
+    submit(new Command.SubmitEvent(new Event.ShutdownRequested("b")));
+    finish();
+
+    assertFalse(cluster.machine("b").up());
+    assertEquals(Set.of(), cluster.machine("b").running());
+  }
+
+  @Test
   void appliesADateRuleDuringAStart() {
     start("", "start big");
     Instant due =

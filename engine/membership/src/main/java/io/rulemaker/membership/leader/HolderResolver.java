@@ -370,8 +370,8 @@ final class HolderResolver {
   }
 
   /**
-   * Returns whether a node holds an instance that the scheduler does not know of. The instance will
-   * be probed, and the result causes a new decision.
+   * Returns whether a node holds an instance that the scheduler does not know of. The instance is
+   * starting or will be probed, and the result causes a new decision.
    */
   boolean awaitsProbe(String node) {
     boolean arriving =
@@ -380,6 +380,7 @@ final class HolderResolver {
                 .anyMatch(
                     hold -> dispatcher.mayStillArrive(Holder.connected(node, hold.resource())));
     return arriving
+        || guard.holds(node).stream().anyMatch(hold -> hold.action() != null)
         || overlooked.entrySet().stream()
             .filter(each -> each.getKey().node().equals(node) && !found.contains(each.getKey()))
             .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
