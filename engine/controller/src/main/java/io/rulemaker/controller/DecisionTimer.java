@@ -127,7 +127,7 @@ final class DecisionTimer {
     long delayMs =
         settings.recheckMs() == 0 ? maxDelayMs : Math.min(maxDelayMs, settings.recheckMs());
     long recheckAt = last == null ? 0 : last.recheckAt();
-    if (recheckAt > 0) {
+    if (recheckAt > (maxDelayMs == Long.MAX_VALUE ? 0 : step.nowSeconds())) {
       delayMs = Math.min(delayMs, Math.max(1000, recheckAt * 1000 - step.nowMs()));
     }
     if (last != null && last.timeDependent()) {

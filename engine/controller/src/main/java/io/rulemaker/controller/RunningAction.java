@@ -48,7 +48,7 @@ public record RunningAction(
                     entry.task(),
                     history.resource(),
                     state.name(),
-                    peer(entry.task(), entry.xml()::get),
+                    peer(entry.task(), entry::migrationNode),
                     false));
           }
         }

@@ -87,6 +87,11 @@ public record HistoryEntry(Element xml) {
     return xml.get("transition-magic", "");
   }
 
+  /** Returns the node that {@code migrate_source} or {@code migrate_target} names, or null. */
+  public @Nullable String migrationNode(String end) {
+    return xml.get(end);
+  }
+
   public boolean isMigrationTo(String node) {
     return task() == Task.MIGRATE_TO && node.equalsIgnoreCase(xml.get("migrate_target"));
   }

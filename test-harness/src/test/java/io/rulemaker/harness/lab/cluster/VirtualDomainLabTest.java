@@ -91,6 +91,15 @@ class VirtualDomainLabTest {
   }
 
   @Test
+  void migratesBackIfMoveIsClearedDuringMigration() throws LabException {
+    beginMigration();
+    cluster.command(leader, "resource", "clear", "guest");
+    assertTrue(isCopying(), "the migration ended before the edit");
+
+    assertRunsOn(source, List.of(source));
+  }
+
+  @Test
   void recoversFromFailedMigration() throws LabException {
     beginMigration();
     long runningMs = System.currentTimeMillis();
