@@ -20,51 +20,49 @@
     faults: [251, 379, 1644829]
 
 - defect: >-
-    With two_node and storage fencing, a fenced member keeps leading, and admits an executor that
-    its peer has fenced.
-  violation: 'a fenced instance of an earlier quorum'
+    On Kafka, nodes stay disconnected after several steps of the broker's clock.
+  violation: 'a membership change did not complete|receives no state from the leader'
   seeds:
-    faults: [1644319]
+    faults: [1644199, 1651871]
 
 - defect: >-
-    Cause unknown. A leader admits an instance whose fencing it has reported as successful.
-  violation: 'a fenced instance that it had removed itself'
+    Cause unknown. On Kafka, a member that was isolated while it was added stays out of the view.
+  violation: 'n2 sees'
   seeds:
-    faults: [266]
+    faults: [1648439]
 
 - defect: >-
-    Cause unknown. On Kafka, the removal of a member does not complete after steps of the broker's
-    clock.
+    Cause unknown. A pair with slow disks repeats its election without end.
   violation: 'a membership change did not complete'
   seeds:
-    faults: [1644199]
+    faults: [1649956]
 
 - defect: >-
-    Cause unknown. An incident report omits an outage.
-  violation: 'reports no outage'
+    Cause unknown. An incident report omits an outage, or reports one that did not occur.
+  violation: 'reports (no outage|Interruption)'
   seeds:
-    faults: [1644584]
+    faults: [1647751, 1651743]
 
 - defect: >-
-    The simulation reads the configuration of an empty disk.
-  violation: 'SimulatedDisk.durable'
+    Without fencing, a frozen partition restarts a resource that the quorum has also started.
+  violation: 'dispatched p2_start_0'
   seeds:
-    faults: [1644732]
+    faults: [1649176]
 
 - defect: >-
-    Cause unknown. A leader without quorum fences a node outside its partition.
-  violation: 'dispatched the fencing of'
+    Cause unknown. An idle leader has pending actions after the migration of a clone instance.
+  violation: 'is idle, but its CIB requires'
   seeds:
-    faults: [1644945]
+    faults: [1650054]
 
 - defect: >-
-    Cause unknown. Services do not start after a reboot beside a member with a read-only disk.
-  violation: 'have quorum after READ_ONLY_DISK'
+    Cause unknown. The status shows a stopped service as running.
+  violation: 'status shows p1'
   seeds:
-    faults: [1645001]
+    faults: [1651348]
 
 - defect: >-
-    Cause unknown. A member of a pair with a witness is not evacuated in the degraded drill.
-  violation: 'is in standby, but keeps'
+    Cause unknown. A clone runs on more nodes than the cluster should have.
+  violation: 'c1 runs on'
   seeds:
-    faults --witness: [25]
+    faults: [1651942]
