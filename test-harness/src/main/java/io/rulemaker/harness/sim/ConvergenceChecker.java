@@ -296,6 +296,8 @@ final class ConvergenceChecker {
           Elements.find(top, each -> each.is("primitive") && !CibQueries.isConnection(each));
       for (Element primitive : primitives) {
         Set<String> nodes = actualState.nodesOf(primitive.id());
+        // A host that was fenced from its storage and then removed keeps its processes.
+        nodes.removeIf(node -> !actualState.canWrite(node));
         int wanted = top.is("clone") ? instanceCount(top) : 1;
         if (nodes.size() != wanted) {
           return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
