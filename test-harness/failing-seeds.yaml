@@ -32,7 +32,8 @@
     faults: [1648439]
 
 - defect: >-
-    Cause unknown. A pair with slow disks repeats its election without end.
+    With two_node and slow disks, a candidate wins before its peer has voted, and campaigns again
+    because that peer has a newer configuration. This repeats without end.
   violation: 'a membership change did not complete'
   seeds:
     faults: [1649956]
@@ -54,15 +55,3 @@
   violation: 'is idle, but its CIB requires'
   seeds:
     faults: [1650054]
-
-- defect: >-
-    Cause unknown. The status shows a stopped service as running.
-  violation: 'status shows p1'
-  seeds:
-    faults: [1651348]
-
-- defect: >-
-    Cause unknown. A clone runs on more nodes than the cluster should have.
-  violation: 'c1 runs on'
-  seeds:
-    faults: [1651942]

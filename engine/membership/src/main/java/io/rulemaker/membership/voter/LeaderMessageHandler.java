@@ -1,5 +1,6 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
@@ -184,7 +185,12 @@ final class LeaderMessageHandler {
         term,
         disk.promised());
     if (message instanceof MemberMessage.FullStatus full && full.status().term() == term) {
-      replaceStatus(full.status());
+      // A leader that has missed a restart still shows the resources of the previous instance.
+      if (full.status().acknowledgements().stream()
+          .filter(each -> each.node().equals(self.name()))
+          .allMatch(each -> each.instance().equals(self.instance()))) {
+        replaceStatus(full.status());
+      }
     } else if (message instanceof InitialStatus first && first.status().term() == term) {
       InitialStatuses.restore(first, replica.copy()).ifPresent(this::replaceStatus);
     } else if (message instanceof MemberMessage.StatusUpdate update && update.term() == term) {
