@@ -218,6 +218,7 @@ class ControllerTest extends ControllerSteps {
         step(lost(node.equals("n1") ? "n2" : "n1")).of(Effect.FenceNode.class).get(0);
     run();
     parameter("port", "1");
+    nowMs += 2_000; // The next decision does not wait for the stop.
     FencingResult noDevice = new FencingResult(FencingResult.Outcome.NO_DEVICE, "none", null);
     Effect.FenceNode second =
         step(new Event.FencingFinished(first.key(), first.request(), noDevice))
