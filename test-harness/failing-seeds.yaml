@@ -55,3 +55,9 @@
   violation: 'is idle, but its CIB requires'
   seeds:
     faults: [1650054]
+
+- defect: >-
+    Cause unknown. With storage fencing and no-quorum-policy=freeze, a resource stays stopped.
+  violation: 'p1 runs on'
+  seeds:
+    faults: [123]

@@ -1,8 +1,5 @@
 package io.rulemaker.membership;
 
-import io.rulemaker.membership.ConfigurationVersion;
-import io.rulemaker.membership.MemberInput;
-import io.rulemaker.membership.MemberMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;

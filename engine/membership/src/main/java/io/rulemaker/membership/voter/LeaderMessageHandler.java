@@ -1,6 +1,5 @@
 package io.rulemaker.membership.voter;
 
-import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
