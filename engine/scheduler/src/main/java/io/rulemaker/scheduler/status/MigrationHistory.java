@@ -73,7 +73,7 @@ final class MigrationHistory {
   /** Applies a successful {@code migrate_to} (ST-37). */
   void applyMigrateTo(ResourceHistory history, OperationEntry departure) {
     Route route = Route.of(departure, history.node, true);
-    if (route == null) {
+    if (route == null || isFinishedCloneMigration(history.resource, route, departure)) {
       return;
     }
     if (isInterruptedCloneMigration(history.resource, route, departure)) {
@@ -135,6 +135,18 @@ final class MigrationHistory {
             .filter(e -> !e.recurring() && !e.is(Task.NOTIFY) && e.xml() != departure.xml())
             .noneMatch(e -> e.pending() || OperationOrder.newer(e, departure))
         && index.only(id, route.target, e -> route.isArrival(e) && e.pending()) == null;
+  }
+
+  /**
+   * Returns whether the source of an anonymous instance has changed its state since the migration.
+   * A history under the instance's number dates from when the clone was unique (ST-19a).
+   */
+  private boolean isFinishedCloneMigration(
+      Primitive resource, Route route, OperationEntry departure) {
+    return cluster.options().isRulemakerCluster()
+        && !resource.historyId().equals(resource.id)
+        && !isUnknown(resource.id, route.target)
+        && hasStateChangedSince(resource.historyId(), route.source, departure);
   }
 
   /** Remembers a target that may not be fenced, unless a probe has determined its state since. */
