@@ -201,7 +201,17 @@ public final class Election {
 
   /** Returns whether this is a re-election in which the whole previous quorum has voted. */
   boolean retainsQuorum() {
-    return defendsQuorum() && followers().containsAll(incumbents) && hasQuorum();
+    return defendsQuorum() && followers().containsAll(incumbents) && hasQuorum() && !awaitsRival();
+  }
+
+  /**
+   * Returns whether a re-election lacks a pending vote that is a quorum by itself, as with {@code
+   * two_node}. No commit can supersede that voter's configuration.
+   */
+  private boolean awaitsRival() {
+    Set<String> missing = new HashSet<>(pending);
+    missing.removeAll(followers());
+    return defendsQuorum() && quorum.isQuorum(missing);
   }
 
   /** Returns whether a member connected during this round, and so had less time to vote. */
@@ -233,7 +243,7 @@ public final class Election {
     Set<String> votes = witness.with(followers(), term);
     votes.addAll(pending);
     return hasPendingVotes()
-        && !hasQuorum()
+        && (!hasQuorum() || awaitsRival())
         && (hasQuorum(votes) || quorum.isQuorumWithoutWaitForAll(votes));
   }
 
