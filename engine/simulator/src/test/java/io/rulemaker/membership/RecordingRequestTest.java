@@ -101,6 +101,20 @@ class RecordingRequestTest {
     assertEquals(List.of("c"), lostNodes(page(start.term(), start.last(), true)));
   }
 
+  @Test
+  void isIncompleteWhileAFollowerIsSilent() {
+    cluster.startAll();
+    cluster.settle();
+    Reply.Recorded start = page(0, 0, true);
+    start = page(start.term(), start.last(), true);
+    assertTrue(start.completeMs() > 0);
+
+    cluster.machine("c").stall(true);
+    cluster.run(ScriptedCluster.LEASE_MS + 100);
+
+    assertEquals(0, page(start.term(), start.last(), true).completeMs());
+  }
+
   private static List<String> lostNodes(Reply.Recorded page) {
     return membershipChanges(page).flatMap(change -> change.lost().stream()).toList();
   }

@@ -86,10 +86,12 @@ public record CommandHandler(
   /**
    * Returns the next page of the recording. It is not complete up to the present while deferred
    * work remains, because that work may include failures that were reported during a decision.
+   * Neither is it while a follower is silent, whose results may be delayed.
    */
   private Reply.Recorded recordedSteps(Command.GetRecording request) {
     Reply.Recorded page = control.recorder().page(request, loop.isSettled());
     return term.guard().hasNoDeferredWork()
+            && term.followers().silentSince(self.nowMs() - self.lossDetectionMs()).isEmpty()
         ? page
         : new Reply.Recorded(page.leader(), page.term(), page.last(), page.lines(), false, 0);
   }

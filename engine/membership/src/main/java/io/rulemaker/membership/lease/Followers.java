@@ -177,7 +177,7 @@ public final class Followers {
    * Returns the followers that joined before {@code sinceMs} and have not answered any request sent
    * since then.
    */
-  List<String> silentSince(long sinceMs) {
+  public List<String> silentSince(long sinceMs) {
     List<String> silent = new ArrayList<>(members.keySet());
     silent.removeAll(respondedSince(sinceMs));
     silent.removeIf(name -> requireNonNull(find(name)).addedMs >= sinceMs);
