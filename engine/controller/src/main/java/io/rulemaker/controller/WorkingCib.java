@@ -4,6 +4,8 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryEntry;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
+  static final String UNFENCED = "#node-unfenced";
+  private static final String UNVERIFIED = "unverified";
+
   private record SavedHistory(String node, OperationHistory history) {}
 
   private final Map<TransitionKey, SavedHistory> savedHistories = new HashMap<>();
@@ -194,9 +199,31 @@ final class WorkingCib {
     return changed;
   }
 
+  private boolean isQuorate() {
+    return Booleans.isTrue(cib.get("have-quorum"));
+  }
+
+  /**
+   * Has the nodes that were outside the quorum unfenced again, because a leader may have fenced
+   * them from the storage and failed before it recorded that. An unfencing restarts the resources
+   * of a node, so it waits until the node runs none.
+   */
+  void expireUnfencings() {
+    for (NodeState state : NodeState.all(cib)) {
+      String unfenced = state.hasJoined() ? state.attribute(UNFENCED) : null;
+      if (!isQuorate() && Integers.exactLong(unfenced, 0) > 0) {
+        setAttribute(state.name(), UNFENCED, UNVERIFIED);
+      } else if (isQuorate()
+          && UNVERIFIED.equals(unfenced)
+          && state.histories().stream().noneMatch(OperationHistory::mayRunService)) {
+        setAttribute(state.name(), UNFENCED, null);
+      }
+    }
+  }
+
   /** Sets the quorum flag. Returns true if the flag changed. */
   boolean setQuorate(boolean quorate) {
-    boolean changed = quorate != Set.of("1", "true").contains(cib.get("have-quorum", "0"));
+    boolean changed = quorate != isQuorate();
     cib.set("have-quorum", quorate ? "1" : "0");
     statusChanged();
     return changed;

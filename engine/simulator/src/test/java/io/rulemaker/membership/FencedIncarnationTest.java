@@ -188,6 +188,59 @@ class FencedIncarnationTest {
     assertFalse(cluster.virtual.actualState().canWrite("c"));
   }
 
+  @Test
+  void idleNodeRegainsItsStorageAfterAFencingThatNoLeaderRemembers() {
+    setStandby("on");
+    fenceWithoutRecord();
+
+    setStandby("off");
+
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @Test
+  void activeNodeRegainsItsStorageOnlyAfterItsResourcesHaveStopped() {
+    fenceWithoutRecord();
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+
+    setStandby("on");
+    setStandby("off");
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @Test
+  void lossOfQuorumRestartsNoFrozenResource() {
+    cluster.performed.clear();
+    cluster.partition(List.of("a"), List.of("b"));
+    isolateTarget();
+    cluster.heal();
+    cluster.run(60_000);
+
+    assertFalse(
+        cluster.performed.stream().anyMatch(each -> each.request().key().equals("db_stop_0")));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  private void setStandby(String value) {
+    cluster
+        .machine("a")
+        .answer(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", value)));
+    cluster.settle();
+  }
+
+  private void fenceWithoutRecord() {
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(false));
+    isolateTarget();
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+    OTHERS.forEach(node -> cluster.machine(node).powerOff());
+    OTHERS.forEach(node -> cluster.machine(node).diskWorks(true));
+    cluster.heal();
+    OTHERS.forEach(node -> cluster.machine(node).start());
+    cluster.run(60_000);
+  }
+
   private void isolateTarget() {
     cluster.partition(List.of("c"), OTHERS);
     cluster.run(30_000);

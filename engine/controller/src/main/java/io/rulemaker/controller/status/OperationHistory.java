@@ -1,6 +1,8 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.AgentName;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,20 @@ public record OperationHistory(Element xml) {
   @Nullable HistoryEntry entry(String id) {
     Element entry = xml.child(ENTRY, "id", id);
     return entry == null ? null : new HistoryEntry(entry);
+  }
+
+  /** Returns false for a fence device, and if the last operation found or left it stopped. */
+  public boolean mayRunService() {
+    return !"stonith".equals(agent().agentClass())
+        && entries().stream()
+            .filter(entry -> !entry.isRecurring())
+            .max(HistoryEntry.CHRONOLOGICAL)
+            .map(
+                last ->
+                    !last.hasSucceeded(Task.STOP)
+                        && !last.isMaskedProbe()
+                        && last.exitCode() != ExitCode.NOT_RUNNING)
+            .orElse(true);
   }
 
   public OperationHistory copy() {
