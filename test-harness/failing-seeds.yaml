@@ -30,34 +30,3 @@
   violation: 'n2 sees'
   seeds:
     faults: [1648439]
-
-- defect: >-
-    With two_node and slow disks, a candidate wins before its peer has voted, and campaigns again
-    because that peer has a newer configuration. This repeats without end.
-  violation: 'a membership change did not complete'
-  seeds:
-    faults: [1649956]
-
-- defect: >-
-    Cause unknown. An incident report omits an outage, or reports one that did not occur.
-  violation: 'reports (no outage|Interruption)'
-  seeds:
-    faults: [1647751, 1651743]
-
-- defect: >-
-    Without fencing, a frozen partition restarts a resource that the quorum has also started.
-  violation: 'dispatched p2_start_0'
-  seeds:
-    faults: [1649176]
-
-- defect: >-
-    Cause unknown. An idle leader has pending actions after the migration of a clone instance.
-  violation: 'is idle, but its CIB requires'
-  seeds:
-    faults: [1650054]
-
-- defect: >-
-    Cause unknown. With storage fencing and no-quorum-policy=freeze, a resource stays stopped.
-  violation: 'p1 runs on'
-  seeds:
-    faults: [123]

@@ -285,7 +285,11 @@ class SafetyChecker implements Watcher {
       // from the storage, because the resource may still be active there.
       if (isSingleton(request)) {
         Set<String> holders = mayRun.getOrDefault(request.resource(), Set.of());
-        nodes.removeIf(node -> !holders.contains(node) && actualState.canWrite(node));
+        nodes.removeIf(
+            node ->
+                !holders.contains(node)
+                    && actualState.canWrite(node)
+                    && actualState.service(node, request.resource()) == null);
       }
       nodes.add(request.node());
     }

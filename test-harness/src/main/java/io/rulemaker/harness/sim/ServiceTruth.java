@@ -192,7 +192,12 @@ final class ServiceTruth implements Watcher {
   private void sample(String service, String node, boolean up) {
     if (changing.getOrDefault(List.of(service, node), 0) == 0) {
       State down = cannotReport(node) ? State.EITHER : State.DOWN;
-      State running = cluster.actualState().canWrite(node) ? State.UP : State.EITHER;
+      // A paused node service dates a result when it resumes.
+      boolean paused =
+          cluster.all().stream()
+              .anyMatch(
+                  each -> each.name().equals(node) && each.serves() && !each.service().responds());
+      State running = cluster.actualState().canWrite(node) && !paused ? State.UP : State.EITHER;
       set(service, node, up ? running : down);
     }
   }

@@ -50,6 +50,15 @@ class SimulationRunTest {
     assertOnlyListedSeedsFail(COUNT / 4, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
   }
 
+  /** Each of these seeds has found a defect. A change of the simulator can alter their course. */
+  @Test
+  @Tag("system")
+  void regressionSeedsPass() throws YamlException {
+    assertMatchesList(
+        LongStream.of(1647751, 1649176, 1649956, 1650054, 1651743),
+        seed -> SimulationRun.run(seed, null));
+  }
+
   /** The other tests cover the listed seeds in their own ranges. */
   @Test
   @Tag("system")
