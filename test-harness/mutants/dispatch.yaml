@@ -8,7 +8,7 @@
       find: 'expectResponse(action, request.timeoutMs(), step);'
       replace: >-
         if (request.unfences()) { expectResponse(action, request.timeoutMs(), step); } else {
-        controller.transition().confirm(action.id()); }
+        transition.run().confirm(action.id()); }
     - class: io.rulemaker.membership.leader.registry.ExclusionGuard
       find: 'contact == Contact.LOST && needsFencing'
       replace: 'false && needsFencing'
