@@ -15,17 +15,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Simulates the heartbeat topics of the Kafka bus, and the broker's clock. Each service derives its
- * view from them with the production {@link PresenceTracker}. The loop around it follows {@code
- * KafkaChannel}.
+ * Simulates the heartbeat topics of the Kafka bus. Each service derives its view from them with the
+ * production {@link PresenceTracker}. The loop around it follows {@code KafkaChannel}.
  */
 final class PresenceTopic {
   private final VirtualCluster cluster;
   private final List<Entry> log = new ArrayList<>();
   private final Map<String, Endpoint> instances = new HashMap<>();
-  private long clockOffsetMs;
 
-  private record Entry(Presence presence, long brokerMs) {}
+  private record Entry(Presence presence, long stampMs, long executorsStampMs) {}
 
   PresenceTopic(VirtualCluster cluster) {
     this.cluster = cluster;
@@ -35,11 +33,10 @@ final class PresenceTopic {
     return new Client(end);
   }
 
-  /** Steps the broker's clock forward or back, by up to two minutes. */
+  /** Steps the broker's clock forward or back, by up to two minutes. No client reads that clock. */
   void stepClock(RandomChoices random) {
     long byMs = random.skewedLow(200, 120_000) * (random.percent(50) ? 1 : -1);
     cluster.trace().log("broker", () -> "clock is stepped by " + byMs + " ms");
-    clockOffsetMs += byMs;
   }
 
   private final class Client implements ViewTracker {
@@ -58,8 +55,8 @@ final class PresenceTopic {
       this.self = self;
       this.machine = cluster.machine(self.machine());
       this.instance = Long.toString(self.joinOrder());
-      this.members = new PresenceTracker(lossDetectionMs());
-      this.executors = new PresenceTracker(lossDetectionMs());
+      this.members = new PresenceTracker(lossDetectionMs(), machine::nowMs);
+      this.executors = new PresenceTracker(lossDetectionMs(), machine::nowMs);
       this.silence = new BrokerSilence(machine::nowMs);
       instances.put(instance, self);
     }
@@ -109,10 +106,10 @@ final class PresenceTopic {
       for (; position < log.size(); position++) {
         Entry entry = log.get(position);
         if (entry.presence().executor()) {
-          executors.recordPresence(entry.presence(), position, entry.brokerMs());
+          executors.recordPresence(entry.presence(), position, entry.stampMs());
         } else {
-          members.recordPresence(entry.presence(), position, entry.brokerMs());
-          executors.tick(entry.brokerMs());
+          members.recordPresence(entry.presence(), position, entry.stampMs());
+          executors.tick(entry.executorsStampMs());
         }
         if (!entry.presence().executor() || !machine.votes()) {
           silence.restart();
@@ -145,7 +142,7 @@ final class PresenceTopic {
       long rank = joining ? -1 : ownTracker().rank(self.machine());
       Presence presence =
           new Presence(self.machine(), instance, rank, leaving, !machine.votes(), position);
-      log.add(new Entry(presence, cluster.time().nowMs() + clockOffsetMs));
+      log.add(new Entry(presence, members.nextStampMs(), executors.nextStampMs()));
     }
 
     private void updateView() {

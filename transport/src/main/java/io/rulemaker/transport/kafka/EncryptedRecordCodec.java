@@ -5,6 +5,7 @@ import static com.google.common.primitives.Bytes.concat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.primitives.Longs;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.identity.PublicNodeKey;
 import io.rulemaker.transport.kafka.HeartbeatChain.Link;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -35,7 +37,8 @@ final class EncryptedRecordCodec {
   private static final String MESSAGE = "message";
   private static final String ACTION = "order";
   private static final String KEYS = "keys-of";
-  private static final String FORMAT = "4";
+  private static final String STAMP = "stamp";
+  private static final String FORMAT = "5";
   private static final ObjectMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
@@ -100,6 +103,20 @@ final class EncryptedRecordCodec {
     Label label = nextLabel(EXECUTOR_PRESENCE, "", "");
     return record(
         settings.executorsTopic(), 0, label, cipher.tagForMembers(label, bytes(presence)));
+  }
+
+  /**
+   * Adds the stamp of a {@link TopicClock} to a heartbeat. A {@link HeartbeatChain} cannot
+   * authenticate it, but it counts only in the first copy of an authentic heartbeat.
+   */
+  static ProducerRecord<byte[], byte[]> stamped(
+      ProducerRecord<byte[], byte[]> heartbeat, long stampMs) {
+    put(heartbeat, STAMP, String.valueOf(stampMs));
+    return heartbeat;
+  }
+
+  static long stampMs(ConsumerRecord<?, ?> heartbeat) {
+    return Objects.requireNonNullElse(Longs.tryParse(header(heartbeat, STAMP)), 0L);
   }
 
   private byte[] bytes(Presence presence) {
@@ -205,7 +222,9 @@ final class EncryptedRecordCodec {
   /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
   Optional<Presence> executorPresence(ConsumerRecord<byte[], byte[]> record) {
     setStartOffset(record.topic(), record.offset());
-    return presence(record, label(record, EXECUTOR_PRESENCE));
+    // An executor that posed as a member could advance the clock until the others appear lost.
+    return presence(record, label(record, EXECUTOR_PRESENCE))
+        .filter(presence -> presence.executor() || cipher.isMember(presence.node()));
   }
 
   private Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record, Label label) {
@@ -305,7 +324,7 @@ final class EncryptedRecordCodec {
         number.matches("\\d{1,18}") ? Long.parseLong(number) : 0);
   }
 
-  private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
+  private static String header(ConsumerRecord<?, ?> record, String name) {
     Header header = record.headers().lastHeader(name);
     return header == null || header.value() == null
         ? ""

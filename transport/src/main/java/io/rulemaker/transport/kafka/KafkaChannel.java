@@ -45,8 +45,7 @@ public final class KafkaChannel implements MemberChannel {
   private final KafkaViewTracker views;
   private final KafkaClients clients;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
-  private final BrokerSilence silence =
-      new BrokerSilence(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  private final BrokerSilence silence = new BrokerSilence(KafkaChannel::monotonicMs);
   private Consumer<Arrival> arrivalListener;
   private EncryptedRecordCodec records;
   private KeyExchange keys;
@@ -67,6 +66,10 @@ public final class KafkaChannel implements MemberChannel {
         new KafkaViewTracker(
             () -> this.settings, instance, arrival -> arrivalListener.accept(arrival));
     this.clients = new KafkaClients(() -> this.settings, warnings);
+  }
+
+  static long monotonicMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   @Override
@@ -120,6 +123,7 @@ public final class KafkaChannel implements MemberChannel {
     while (!closing) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BrokerSilence.TICK_MS));
       silence.tick();
+      clients.wakeUpAfterClockStep();
     }
   }
 

@@ -18,6 +18,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -29,12 +30,13 @@ final class KafkaClients {
 
   private final Supplier<KafkaSettings> currentSettings;
   private final RepeatedWarnings warnings;
-  private KafkaConsumer<byte[], byte[]> consumer;
+  private volatile KafkaConsumer<byte[], byte[]> consumer;
   private PresencePolling polling;
   private PresencePublisher presencePublisher;
   private Producer<byte[], byte[]> plainProducer;
   private volatile MessageSender sender;
   private int messagePartitions;
+  private long wallClockMs;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean skipValidation;
@@ -129,10 +131,25 @@ final class KafkaClients {
       if (hasBrokerTimestamps(arrived) && !arePartitionsMissing(settings, timeout)) {
         return arrived;
       }
+    } catch (WakeupException e) {
+      return ConsumerRecords.empty();
     } catch (OffsetOutOfRangeException e) {
       throw new RetriableBrokerException(settings, TOPICS_LOST, e);
     }
     throw new RetriableBrokerException(settings, TOPICS_LOST, null);
+  }
+
+  /**
+   * Ends a poll if the system clock was set back. Kafka's consumer measures its timeout with that
+   * clock, and would delay this node's heartbeats by the length of the step.
+   */
+  void wakeUpAfterClockStep() {
+    long beforeMs = wallClockMs;
+    wallClockMs = System.currentTimeMillis();
+    KafkaConsumer<byte[], byte[]> open = consumer;
+    if (wallClockMs < beforeMs && open != null) {
+      open.wakeup();
+    }
   }
 
   private static boolean hasBrokerTimestamps(ConsumerRecords<byte[], byte[]> arrived) {
@@ -148,7 +165,7 @@ final class KafkaClients {
               topic ->
                   consumer.partitionsFor(topic, timeout).size()
                       < KafkaTopics.usedPartitions(settings, topic, messagePartitions));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException | WakeupException e) {
       return false; // The brokers are unavailable, which the missing heartbeats show.
     }
   }

@@ -175,7 +175,7 @@ final class KafkaTopics {
   }
 
   private static Map<String, String> required() {
-    // Use broker timestamps, so that the times being compared come from one clock.
+    // With a node's timestamps, the brokers would reject or expire records if its clock is wrong.
     return new TreeMap<>(Map.of("cleanup.policy", "delete", TIMESTAMP_TYPE, "LogAppendTime"));
   }
 

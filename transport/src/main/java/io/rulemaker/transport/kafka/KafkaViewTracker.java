@@ -39,8 +39,10 @@ final class KafkaViewTracker {
     this.settings = settings;
     this.instance = instance;
     this.listener = listener;
-    this.memberPresence = new PresenceTracker(settings.get().lossDetectionMs());
-    this.executors = new PresenceTracker(settings.get().lossDetectionMs());
+    this.memberPresence =
+        new PresenceTracker(settings.get().lossDetectionMs(), KafkaChannel::monotonicMs);
+    this.executors =
+        new PresenceTracker(settings.get().lossDetectionMs(), KafkaChannel::monotonicMs);
   }
 
   PresenceTracker members() {
@@ -72,7 +74,7 @@ final class KafkaViewTracker {
   private void track(PresenceTracker tracker, Presence presence, ConsumerRecord<?, ?> record) {
     upToDate = false;
     tracker
-        .recordPresence(presence, record.offset(), record.timestamp())
+        .recordPresence(presence, record.offset(), EncryptedRecordCodec.stampMs(record))
         .filter(miss -> !miss.node().equals(settings.get().node()))
         .ifPresent(miss -> listener.accept(new Arrival.NearlyLost(miss)));
   }
@@ -82,7 +84,7 @@ final class KafkaViewTracker {
       track(executors, presence, record);
     } else {
       upToDate = false;
-      executors.tick(record.timestamp());
+      executors.tick(EncryptedRecordCodec.stampMs(record));
     }
   }
 

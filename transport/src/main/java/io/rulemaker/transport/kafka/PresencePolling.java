@@ -10,8 +10,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Reads a topic of heartbeats only at intervals. Otherwise every member heartbeat would wake all
  * executors, and every executor heartbeat would wake all members, hundreds of times per second. A
- * later read returns all records since the previous one with their broker timestamps, so the result
- * is the same as with continuous reading, only delayed.
+ * later read returns all records since the previous one with their stamps, so the result is the
+ * same as with continuous reading, only delayed.
  */
 final class PresencePolling {
   private final Consumer<byte[], byte[]> consumer;

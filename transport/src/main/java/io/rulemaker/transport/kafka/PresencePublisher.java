@@ -16,8 +16,7 @@ import org.apache.kafka.common.errors.RetriableException;
 /**
  * Writes this node's heartbeats, and rejoins if the other nodes consider this node failed. A member
  * detects this by reading its own heartbeats from the presence topic. An executor does not read
- * executor heartbeats; it checks the gaps between the broker timestamps of its own writes, and so
- * detects a missed deadline no later than the members do.
+ * executor heartbeats; it checks the gaps between the acknowledgements of its own writes.
  */
 final class PresencePublisher implements AutoCloseable {
   private volatile KafkaSettings settings;
@@ -42,7 +41,7 @@ final class PresencePublisher implements AutoCloseable {
   /** The offset of the last record that this executor wrote. */
   private volatile long lastWrittenOffset;
 
-  private long lastAckBrokerMs;
+  private long lastAckMs;
 
   /**
    * Creates the publisher and its producer.
@@ -134,12 +133,17 @@ final class PresencePublisher implements AutoCloseable {
       send(records.executorPresence(presence), metadata -> onAcknowledged(metadata, ownRank < 0));
       return;
     }
-    send(records.presence(presence), metadata -> rejected = false);
+    sendStamped(records.presence(presence), members);
     if (executors.hasKnownNodes()) {
       // Also write to the executors' topic, so that its readers can distinguish failed executors
       // from a broker outage.
-      send(records.executorPresence(presence), metadata -> rejected = false);
+      sendStamped(records.executorPresence(presence), executors);
     }
+  }
+
+  private void sendStamped(ProducerRecord<byte[], byte[]> heartbeat, PresenceTracker topic) {
+    send(
+        EncryptedRecordCodec.stamped(heartbeat, topic.nextStampMs()), metadata -> rejected = false);
   }
 
   /** Writes a key announcement. It does not count as a heartbeat. */
@@ -170,10 +174,10 @@ final class PresencePublisher implements AutoCloseable {
     lastWrittenOffset = metadata.hasOffset() ? metadata.offset() : lastWrittenOffset;
     if (joins) {
       rank = metadata.hasOffset() ? metadata.offset() : -1;
-    } else if (metadata.timestamp() - lastAckBrokerMs >= settings.silenceLimitMs()) {
+    } else if (KafkaChannel.monotonicMs() - lastAckMs >= settings.silenceLimitMs()) {
       rank = -1; // The members have considered this executor lost in the meantime.
     }
-    lastAckBrokerMs = metadata.timestamp();
+    lastAckMs = KafkaChannel.monotonicMs();
   }
 
   /** Logs a rejected record. Unresponsive brokers are reported by {@link KafkaChannel} instead. */

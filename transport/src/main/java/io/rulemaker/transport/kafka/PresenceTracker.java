@@ -4,15 +4,18 @@ import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
- * Determines which nodes are present from their heartbeats. Time is measured by broker timestamps,
- * so a member that was paused and reads the heartbeats late reaches the same result as the other
- * members. A broker outage does not count toward a node's loss detection time, and neither does a
- * grace period for reconnecting afterwards.
+ * Determines which nodes are present from their heartbeats. Time is measured by a {@link
+ * TopicClock}, so a member that was paused and reads the heartbeats late reaches the same result as
+ * the other members. A broker outage does not count toward a node's loss detection time, and
+ * neither does a grace period for reconnecting afterwards.
  */
 public final class PresenceTracker {
 
@@ -38,25 +41,34 @@ public final class PresenceTracker {
 
   private int lossDetectionMs;
   private final Map<String, Seen> seen = new HashMap<>();
-  private long newestMs;
-  private long excludedTimeMs;
-  private long clockPausedUntilMs;
-  private boolean resumed;
+  private final TopicClock clock;
 
-  public PresenceTracker(int lossDetectionMs) {
+  /** The executors that have written since the last stamp. Their silence begins at the next one. */
+  private final Set<String> undated = new HashSet<>();
+
+  /** Creates a tracker that reads this node's monotonic clock. */
+  public PresenceTracker(int lossDetectionMs, LongSupplier monotonicMs) {
     this.lossDetectionMs = lossDetectionMs;
+    this.clock = new TopicClock(monotonicMs);
+  }
+
+  /** Returns the stamp for this member's next heartbeat in the tracked topic. */
+  public long nextStampMs() {
+    return clock.nextStampMs();
   }
 
   /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
   public void setLossDetectionMs(int ms) {
     if (ms > lossDetectionMs) {
-      long lostAtMs = newestMs - limitMs();
+      long lostAtMs = clock.elapsedMs() - limitMs();
       seen.replaceAll(
           (node, last) ->
               last.atMs() > lostAtMs
                   ? last
                   : new Seen(
-                      last.instance(), last.rank(), newestMs - KafkaSettings.silenceLimitMs(ms)));
+                      last.instance(),
+                      last.rank(),
+                      clock.elapsedMs() - KafkaSettings.silenceLimitMs(ms)));
     }
     lossDetectionMs = ms;
   }
@@ -66,7 +78,9 @@ public final class PresenceTracker {
    * reconnecting, and their earlier ranks cannot be compared with the new offsets.
    */
   void resume() {
-    resumed = !seen.isEmpty();
+    if (hasKnownNodes()) {
+      clock.pause(new LossDetection(lossDetectionMs));
+    }
     seen.replaceAll((node, last) -> new Seen(last.instance(), -1, last.atMs()));
   }
 
@@ -80,9 +94,17 @@ public final class PresenceTracker {
         && silentMs < KafkaSettings.silenceLimitMs(lossDetectionMs);
   }
 
-  /** Records a heartbeat, and returns the silence that it ends if that was a near miss. */
-  public Optional<NearMiss> recordPresence(Presence presence, long offset, long brokerMs) {
-    long atMs = advanceClock(brokerMs);
+  /**
+   * Records a heartbeat, and returns the silence that it ends if that was a near miss. The stamp of
+   * an executor is ignored.
+   */
+  public Optional<NearMiss> recordPresence(Presence presence, long offset, long stampMs) {
+    if (presence.executor()) {
+      undated.add(presence.node());
+    } else {
+      tick(stampMs);
+    }
+    long atMs = clock.elapsedMs();
     Seen before = seen.get(presence.node());
     if (presence.leaving()) {
       if (before != null && before.instance().equals(presence.instance())) {
@@ -109,16 +131,21 @@ public final class PresenceTracker {
       return Optional.empty();
     }
     seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
-    // A local stall cannot contribute, because the silence is measured by the brokers' clock.
+    // A local stall cannot contribute, because the silence is measured by the topic's clock.
     return Optional.ofNullable(before)
         .filter(last -> last.instance().equals(presence.instance()))
         .map(last -> new NearMiss(presence.node(), atMs - last.atMs(), 0))
         .filter(miss -> isNearMiss(miss.silentMs(), lossDetectionMs));
   }
 
-  /** Advances the clock to the broker timestamp of a record, without tracking its sender. */
-  public void tick(long brokerMs) {
-    advanceClock(brokerMs);
+  /** Advances the clock to the stamp of a member's heartbeat, without tracking its sender. */
+  public void tick(long stampMs) {
+    clock.advance(stampMs, new LossDetection(lossDetectionMs));
+    for (String node : undated) {
+      seen.computeIfPresent(
+          node, (name, last) -> new Seen(last.instance(), last.rank(), clock.elapsedMs()));
+    }
+    undated.clear();
   }
 
   /** Returns whether any node has been seen that has not left gracefully. */
@@ -126,29 +153,10 @@ public final class PresenceTracker {
     return !seen.isEmpty();
   }
 
-  /**
-   * Converts a broker timestamp to this tracker's clock and returns the result. The clock excludes
-   * long gaps in which no node writes, and the time that nodes need to reconnect after each gap.
-   */
-  private long advanceClock(long brokerMs) {
-    long atMs = brokerMs - excludedTimeMs;
-    boolean noWrites = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
-    if (noWrites || resumed) {
-      resumed = false;
-      clockPausedUntilMs = brokerMs + new LossDetection(lossDetectionMs).reconnectMs();
-    }
-    if (brokerMs < clockPausedUntilMs && atMs > newestMs) {
-      excludedTimeMs += atMs - newestMs;
-      atMs = newestMs;
-    }
-    newestMs = Math.max(newestMs, atMs);
-    return atMs;
-  }
-
   /** Returns the nodes that are present, in join order. */
   public List<String> members() {
     return seen.entrySet().stream()
-        .filter(entry -> entry.getValue().atMs() > newestMs - limitMs())
+        .filter(entry -> entry.getValue().atMs() > clock.elapsedMs() - limitMs())
         .sorted(Comparator.comparingLong(entry -> entry.getValue().rank()))
         .map(Map.Entry::getKey)
         .toList();

@@ -97,6 +97,10 @@ final class RecordCipher {
     }
   }
 
+  boolean isMember(String node) {
+    return identity.isMember(node);
+  }
+
   /** Returns the sequence number for the next record that this node writes. */
   long nextNumber() {
     return lastNumber.incrementAndGet();

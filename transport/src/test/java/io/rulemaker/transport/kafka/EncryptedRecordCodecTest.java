@@ -70,6 +70,8 @@ class EncryptedRecordCodecTest {
     assertTrue(b.executorPresence(read(x.executorPresence(executor))).isPresent());
     assertTrue(x.presence(read(b.presence(member))).isPresent());
     assertTrue(a.presence(read(x.presence(executor))).isEmpty(), "x is not a member");
+    Presence posing = Presences.member("x", "x1", -1, 20);
+    assertEquals(Optional.empty(), b.executorPresence(read(x.executorPresence(posing))));
   }
 
   @Test
@@ -270,7 +272,7 @@ class EncryptedRecordCodecTest {
         List.of(
             writer.message("b", "b1", ACTION).orElseThrow(),
             writer.action("b", "b1", ACTION).orElseThrow(),
-            writer.executorPresence(presence),
+            EncryptedRecordCodec.stamped(writer.executorPresence(presence), 375),
             writer.announcement(ACTION));
     new GoldenFile("kafka-records.txt")
         .assertMatches(written.stream().map(it -> describe(it)).collect(Collectors.joining("\n")));
@@ -300,7 +302,7 @@ class EncryptedRecordCodecTest {
   @Test
   void ignoresUnsupportedFormatAndGarbage() {
     ProducerRecord<byte[], byte[]> keys = a.announcement(ACTION);
-    keys.headers().remove("format").add("format", new byte[] {'5'});
+    keys.headers().remove("format").add("format", new byte[] {'6'});
     assertEquals(Optional.empty(), EncryptedRecordCodec.announcer(read(keys)));
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION).orElseThrow();
     message.headers().remove("format").add("format", new byte[] {'1'});

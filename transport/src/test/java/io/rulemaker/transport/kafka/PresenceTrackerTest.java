@@ -10,7 +10,14 @@ import org.junit.jupiter.api.Test;
 
 class PresenceTrackerTest {
   /** Drops a node after 2 s: the loss detection time and one lease. */
-  private final PresenceTracker presenceTracker = new PresenceTracker(1_000);
+  private final PresenceTracker presenceTracker = new PresenceTracker(1_000, () -> this.nowMs);
+
+  private long nowMs;
+
+  private Optional<NearMiss> read(Presence presence, long offset, long stampMs) {
+    nowMs = stampMs;
+    return presenceTracker.recordPresence(presence, offset, stampMs);
+  }
 
   private static Presence join(String node) {
     return Presences.member(node, node + "1", -1, 0);
@@ -23,91 +30,90 @@ class PresenceTrackerTest {
   /** Records a heartbeat every 100 ms, so that the brokers appear to be available. */
   private void heartbeats(String node, long rank, long fromMs, long untilMs) {
     for (long atMs = fromMs; atMs <= untilMs; atMs += 100) {
-      presenceTracker.recordPresence(heartbeat(node, rank), 100, atMs);
+      read(heartbeat(node, rank), 100, atMs);
     }
   }
 
   @Test
   void reportsNearMissOnceIfSilenceEndsInTime() {
-    presenceTracker.recordPresence(join("a"), 1, 100);
+    read(join("a"), 1, 100);
     heartbeats("b", 2, 100, 600);
-    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 100, 600));
+    assertEquals(Optional.empty(), read(heartbeat("a", 1), 100, 600));
     heartbeats("b", 2, 700, 2_500);
-    assertEquals(
-        Optional.of(new NearMiss("a", 1_900, 0)),
-        presenceTracker.recordPresence(heartbeat("a", 1), 100, 2_500));
-    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 100, 2_501));
+    assertEquals(Optional.of(new NearMiss("a", 1_900, 0)), read(heartbeat("a", 1), 100, 2_500));
+    assertEquals(Optional.empty(), read(heartbeat("a", 1), 100, 2_501));
     heartbeats("b", 2, 2_600, 4_600);
-    assertEquals(Optional.empty(), presenceTracker.recordPresence(join("a"), 101, 4_600));
+    assertEquals(Optional.empty(), read(join("a"), 101, 4_600));
   }
 
   @Test
   void doesNotReportBrokerOutageAsNearMissOfNode() {
-    presenceTracker.recordPresence(join("a"), 1, 100);
-    assertEquals(Optional.empty(), presenceTracker.recordPresence(heartbeat("a", 1), 2, 1_000));
+    read(join("a"), 1, 100);
+    assertEquals(Optional.empty(), read(heartbeat("a", 1), 2, 1_000));
   }
 
   @Test
   void listsMembersInJoinOrder() {
     // b joined before this member started reading.
-    presenceTracker.recordPresence(heartbeat("b", 12), 40, 0);
-    presenceTracker.recordPresence(join("a"), 41, 100);
-    presenceTracker.recordPresence(heartbeat("c", 7), 42, 200);
+    read(heartbeat("b", 12), 40, 0);
+    read(join("a"), 41, 100);
+    read(heartbeat("c", 7), 42, 200);
     assertEquals(List.of("c", "b", "a"), presenceTracker.members());
   }
 
   @Test
-  void dropsMemberAfterTimeoutMeasuredByBrokerClock() {
-    presenceTracker.recordPresence(join("a"), 1, 10);
-    presenceTracker.recordPresence(join("b"), 2, 500);
+  void dropsMemberAfterTimeoutMeasuredByStamps() {
+    read(join("a"), 1, 10);
+    read(join("b"), 2, 500);
     heartbeats("b", 2, 600, 2_000);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.recordPresence(heartbeat("b", 2), 4, 2_010);
+    read(heartbeat("b", 2), 4, 2_010);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
   void raisingTimeoutDoesNotReviveFailedNode() {
-    presenceTracker.recordPresence(join("a"), 1, 10);
-    presenceTracker.recordPresence(join("b"), 2, 500);
-    presenceTracker.recordPresence(join("c"), 3, 1_000);
+    read(join("a"), 1, 10);
+    read(join("b"), 2, 500);
+    read(join("c"), 3, 1_000);
     heartbeats("c", 3, 1_100, 2_400);
 
     presenceTracker.setLossDetectionMs(10_000);
-    presenceTracker.recordPresence(heartbeat("c", 3), 5, 5_000);
+    read(heartbeat("c", 3), 5, 5_000);
 
     assertEquals(List.of("b", "c"), presenceTracker.members());
   }
 
   @Test
   void doesNotCountBrokerOutageAsSilence() {
-    presenceTracker.recordPresence(join("a"), 1, 10);
-    presenceTracker.recordPresence(join("b"), 2, 400);
-    presenceTracker.recordPresence(
-        heartbeat("b", 2), 3, 60_000); // The brokers were down for a minute.
+    read(join("a"), 1, 10);
+    read(join("b"), 2, 400);
+    read(heartbeat("b", 2), 3, 60_000); // The brokers were down for a minute.
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // One member reconnects to the brokers sooner than the other.
     for (long atMs = 60_400; atMs <= 70_000; atMs += 400) {
-      presenceTracker.recordPresence(heartbeat("b", 2), 4, atMs);
+      read(heartbeat("b", 2), 4, atMs);
     }
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // Node a has now been silent for over 2 s: 390 ms before the outage, plus 1,700 ms after the
-    // last record of the grace period of 10 s.
-    heartbeats("b", 2, 70_100, 71_300);
+    // grace period of 10 s.
+    heartbeats("b", 2, 70_100, 71_600);
+    assertEquals(List.of("a", "b"), presenceTracker.members());
+    heartbeats("b", 2, 71_700, 71_700);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
   void keepsMembersWhoseRanksRestartInReplacedTopic() {
-    presenceTracker.recordPresence(heartbeat("a", 500), 600, 10);
-    presenceTracker.recordPresence(heartbeat("b", 501), 601, 10);
+    read(heartbeat("a", 500), 600, 10);
+    read(heartbeat("b", 501), 601, 10);
     presenceTracker.resume();
 
     for (long atMs = 100; atMs < 5_000; atMs += 100) {
-      presenceTracker.recordPresence(heartbeat("b", 0), atMs, atMs);
+      read(heartbeat("b", 0), atMs, atMs);
       assertEquals(2, presenceTracker.members().size(), "a may still be reconnecting");
     }
-    presenceTracker.recordPresence(heartbeat("a", 7), 5_000, 5_000);
+    read(heartbeat("a", 7), 5_000, 5_000);
 
     assertEquals(List.of("b", "a"), presenceTracker.members());
     assertEquals(7, presenceTracker.rank("a"));
@@ -115,57 +121,57 @@ class PresenceTrackerTest {
 
   @Test
   void acceptsRestartedMemberAfterUnnoticedReplacementOfTopic() {
-    presenceTracker.recordPresence(heartbeat("a", 500), 600, 10);
+    read(heartbeat("a", 500), 600, 10);
 
-    presenceTracker.recordPresence(Presences.member("a", "a2", -1, 0), 3, 20);
+    read(Presences.member("a", "a2", -1, 0), 3, 20);
 
     assertEquals("a2", presenceTracker.instance("a"));
   }
 
   @Test
   void keepsMemberThatReconnectsLaterThanOthers() {
-    presenceTracker.recordPresence(join("a"), 1, 10);
-    presenceTracker.recordPresence(join("b"), 2, 10);
-    presenceTracker.recordPresence(heartbeat("b", 2), 3, 60_000);
-    presenceTracker.recordPresence(heartbeat("b", 2), 4, 60_400);
-    presenceTracker.recordPresence(heartbeat("b", 2), 5, 60_800);
-    presenceTracker.recordPresence(heartbeat("a", 1), 6, 60_990);
-    presenceTracker.recordPresence(heartbeat("b", 2), 7, 61_200);
+    read(join("a"), 1, 10);
+    read(join("b"), 2, 10);
+    read(heartbeat("b", 2), 3, 60_000);
+    read(heartbeat("b", 2), 4, 60_400);
+    read(heartbeat("b", 2), 5, 60_800);
+    read(heartbeat("a", 1), 6, 60_990);
+    read(heartbeat("b", 2), 7, 61_200);
     assertEquals(List.of("a", "b"), presenceTracker.members());
   }
 
   @Test
   void ranksRejoinedMemberLastDespiteInFlightHeartbeat() {
-    presenceTracker.recordPresence(join("a"), 1, 0);
-    presenceTracker.recordPresence(join("b"), 2, 0);
-    presenceTracker.recordPresence(join("a"), 3, 10);
-    presenceTracker.recordPresence(heartbeat("a", 1), 4, 20);
+    read(join("a"), 1, 0);
+    read(join("b"), 2, 0);
+    read(join("a"), 3, 10);
+    read(heartbeat("a", 1), 4, 20);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void requiresRejoinAfterMemberIsConsideredFailed() {
-    presenceTracker.recordPresence(join("a"), 1, 10);
-    presenceTracker.recordPresence(join("b"), 2, 500);
+    read(join("a"), 1, 10);
+    read(join("b"), 2, 500);
     heartbeats("b", 2, 600, 1_800);
-    presenceTracker.recordPresence(heartbeat("a", 1), 4, 2_010);
+    read(heartbeat("a", 1), 4, 2_010);
     assertEquals(List.of("b"), presenceTracker.members());
-    presenceTracker.recordPresence(join("a"), 5, 2_100);
+    read(join("a"), 5, 2_100);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void ignoresLeaveRecordFromPreviousInstance() {
-    presenceTracker.recordPresence(join("a"), 1, 0);
-    presenceTracker.recordPresence(Presences.leavingMember("a", "a0", 0, 0), 2, 0);
+    read(join("a"), 1, 0);
+    read(Presences.leavingMember("a", "a0", 0, 0), 2, 0);
     assertEquals(List.of("a"), presenceTracker.members());
-    presenceTracker.recordPresence(Presences.leavingMember("a", "a1", 1, 0), 3, 0);
+    read(Presences.leavingMember("a", "a1", 1, 0), 3, 0);
     assertEquals(List.of(), presenceTracker.members());
   }
 
   @Test
   void readmitsExecutorThatDidNotNoticeItsTimeout() {
-    PresenceTracker executors = new PresenceTracker(1_000);
+    PresenceTracker executors = new PresenceTracker(1_000, () -> nowMs);
     Presence heartbeat = Presences.executor("x", "x#1", 7, 0);
     executors.recordPresence(heartbeat, 8, 10_000);
     for (long atMs = 10_250; atMs <= 12_500; atMs += 250) {
