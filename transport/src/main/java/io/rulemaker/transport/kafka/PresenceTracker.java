@@ -46,6 +46,9 @@ public final class PresenceTracker {
   /** The executors that have written since the last stamp. Their silence begins at the next one. */
   private final Set<String> undated = new HashSet<>();
 
+  /** When the first heartbeat of each member arrived after it had timed out. */
+  private final Map<String, Long> lateSinceMs = new HashMap<>();
+
   /** Creates a tracker that reads this node's monotonic clock. */
   public PresenceTracker(int lossDetectionMs, LongSupplier monotonicMs) {
     this.lossDetectionMs = lossDetectionMs;
@@ -127,15 +130,25 @@ public final class PresenceTracker {
             && rank < before.rank()
             && presence.rank() >= 0
             && atMs - before.atMs() < limitMs();
-    if (late || outdated) {
+    if ((late && mayStillRejoin(presence.node())) || outdated) {
       return Optional.empty();
     }
+    lateSinceMs.remove(presence.node());
     seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
     // A local stall cannot contribute, because the silence is measured by the topic's clock.
     return Optional.ofNullable(before)
         .filter(last -> last.instance().equals(presence.instance()))
         .map(last -> new NearMiss(presence.node(), atMs - last.atMs(), 0))
         .filter(miss -> isNearMiss(miss.silentMs(), lossDetectionMs));
+  }
+
+  /**
+   * Returns whether a member may yet notice that it has timed out. It never does if it uses a
+   * longer loss detection time, so it is readmitted with its old rank after one lease.
+   */
+  private boolean mayStillRejoin(String node) {
+    long sinceMs = lateSinceMs.computeIfAbsent(node, name -> clock.elapsedMs());
+    return clock.elapsedMs() - sinceMs < new LossDetection(lossDetectionMs).leaseMs();
   }
 
   /** Advances the clock to the stamp of a member's heartbeat, without tracking its sender. */

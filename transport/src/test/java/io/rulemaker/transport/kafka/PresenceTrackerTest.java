@@ -7,6 +7,8 @@ import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PresenceTrackerTest {
   /** Drops a node after 2 s: the loss detection time and one lease. */
@@ -182,5 +184,20 @@ class PresenceTrackerTest {
     executors.recordPresence(heartbeat, 20, 12_600);
 
     assertEquals(List.of("x"), executors.members());
+  }
+
+  /** A new member uses the default loss detection time until it has the configuration. */
+  @ParameterizedTest
+  @ValueSource(longs = {2_100, 5_000, 60_000})
+  void readmitsMemberThatDidNotNoticeItsTimeout(long returnMs) {
+    read(join("a"), 1, 0);
+    heartbeats("b", 2, 100, returnMs);
+
+    heartbeats("a", 1, returnMs, returnMs + 900);
+    heartbeats("b", 2, returnMs + 900, returnMs + 900);
+    assertEquals(List.of("b"), presenceTracker.members());
+    read(heartbeat("a", 1), 100, returnMs + 1_000);
+
+    assertEquals(List.of("a", "b"), presenceTracker.members());
   }
 }
