@@ -367,7 +367,7 @@ public final class NodeService {
       timers.every(KeyRevocation.CHECK_INTERVAL_MS, network::checkKeys);
       UnconfirmedChangeWatcher unconfirmed =
           new UnconfirmedChangeWatcher(
-              config.node(), clocks.wall(), current::unconfirmed, store, loop);
+              config.node(), clocks.wall(), clocks.monotonic(), current::unconfirmed, store, loop);
       fileTimers.every(POLL_INTERVAL_MS, unconfirmed::check);
     }
     useLossDetection(lossDetection);

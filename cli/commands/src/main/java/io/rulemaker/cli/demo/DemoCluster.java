@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +94,9 @@ final class DemoCluster implements AutoCloseable {
   }
 
   /** Fails with the end of a node's log if a service has exited, or the deadline has passed. */
-  synchronized void requireStarting(Instant deadline) throws IOException, CommandFailure {
+  synchronized void requireStarting(long deadlineNs) throws IOException, CommandFailure {
     for (String node : NODES) {
-      if (!closed && (!services.get(node).isAlive() || Instant.now().isAfter(deadline))) {
+      if (!closed && (!services.get(node).isAlive() || System.nanoTime() - deadlineNs > 0)) {
         List<String> log = Files.readAllLines(files.file(node + "/log"));
         String end =
             String.join("\n", log.subList(Math.max(0, log.size() - LOG_LINES), log.size()));

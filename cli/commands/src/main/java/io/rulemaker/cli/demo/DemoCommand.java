@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -90,9 +89,9 @@ public final class DemoCommand implements Callable<Integer> {
     try (DemoCluster cluster = new DemoCluster()) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "demo-shutdown"));
       DemoFiles.Access access = cluster.start(broker);
-      Instant deadline = Instant.now().plus(START_TIMEOUT);
+      long deadlineNs = System.nanoTime() + START_TIMEOUT.toNanos();
       while (!isReady(cluster, access)) {
-        cluster.requireStarting(deadline);
+        cluster.requireStarting(deadlineNs);
         Thread.sleep(POLL_INTERVAL_MS);
       }
       follow(cluster, access);

@@ -32,12 +32,17 @@ public final class UnconfirmedChangeWatcher {
   static final long LEADER_REVERT_GRACE_MS = 5_000;
 
   private final String node;
-  private final Clock clock;
+  private final Clock wall;
+  private final Clock monotonic;
   private final Supplier<Optional<UnconfirmedChange>> recorded;
   private final FileConfigurationStore store;
   private final MemberClient member;
 
   private UnconfirmedChange change;
+
+  /** The deadline on the monotonic clock, so that setting the date does not move it. */
+  private long deadlineMs;
+
   private Element before;
   private Element after;
   private boolean revertLaterChanges;
@@ -45,12 +50,14 @@ public final class UnconfirmedChangeWatcher {
 
   public UnconfirmedChangeWatcher(
       String node,
-      Clock clock,
+      Clock wall,
+      Clock monotonic,
       Supplier<Optional<UnconfirmedChange>> recorded,
       FileConfigurationStore store,
       MemberClient member) {
     this.node = node;
-    this.clock = clock;
+    this.wall = wall;
+    this.monotonic = monotonic;
     this.recorded = recorded;
     this.store = store;
     this.member = member;
@@ -61,6 +68,7 @@ public final class UnconfirmedChangeWatcher {
     UnconfirmedChange now = recorded.get().orElse(null);
     if (now == null || !now.equals(change)) {
       change = now;
+      deadlineMs = now == null ? 0 : now.untilMs() - wall.nowMs() + monotonic.nowMs();
       before = null;
       after = null;
       revertLaterChanges = false;
@@ -73,7 +81,7 @@ public final class UnconfirmedChangeWatcher {
       before = version(change.before());
       after = version(change.after());
     }
-    if (before != null && after != null && !requestPending && clock.nowMs() >= change.untilMs()) {
+    if (before != null && after != null && !requestPending && monotonic.nowMs() >= deadlineMs) {
       requestPending = true;
       member.ask(new Command.Query(), this::revert);
     }
@@ -124,7 +132,7 @@ public final class UnconfirmedChangeWatcher {
     return state.cib() != null
         && UnconfirmedChange.of(state.cib()).filter(found -> found.equals(expired)).isPresent()
         && (node.equals(state.leader())
-            || clock.nowMs() >= expired.untilMs() + LEADER_REVERT_GRACE_MS);
+            || monotonic.nowMs() >= deadlineMs + LEADER_REVERT_GRACE_MS);
   }
 
   private void onResult(UnconfirmedChange expired, Reply result) {

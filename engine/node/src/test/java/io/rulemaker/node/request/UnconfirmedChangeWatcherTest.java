@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the configurations that a timed rollback submits. */
 class UnconfirmedChangeWatcherTest {
@@ -30,17 +32,43 @@ class UnconfirmedChangeWatcherTest {
   private final Element current = cib(3, REVOKED, true);
   private final List<Element> submitted = new ArrayList<>();
 
-  @Test
-  void revertingLaterChangesDoesNotRestoreRevokedToken(@TempDir Path directory)
-      throws StoreException {
+  private long elapsedMs;
+  private long wallOffsetMs;
+  @TempDir Path directory;
+
+  private UnconfirmedChangeWatcher watcher(long untilMs) throws StoreException {
     FileConfigurationStore store =
         new FileConfigurationStore(new LocalDirectory(directory), warning -> {});
     store.store(new MemberDocument(1, 1, cib(1, GRANTED, false)));
     store.store(new MemberDocument(1, 1, cib(2, GRANTED, true)));
-    new UnconfirmedChange("0.1", "0.2", 0).writeTo(current);
-    UnconfirmedChangeWatcher watcher =
-        new UnconfirmedChangeWatcher(
-            "n1", () -> 1, () -> UnconfirmedChange.of(current), store, this::rejectChanges);
+    new UnconfirmedChange("0.1", "0.2", untilMs).writeTo(current);
+    return new UnconfirmedChangeWatcher(
+        "n1",
+        () -> elapsedMs + wallOffsetMs,
+        () -> elapsedMs - 77,
+        () -> UnconfirmedChange.of(current),
+        store,
+        this::rejectChanges);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-3_600_000, 0, 3_600_000})
+  void clockStepDoesNotMoveDeadline(long stepMs) throws StoreException {
+    UnconfirmedChangeWatcher watcher = watcher(60_000);
+    watcher.check();
+    wallOffsetMs = stepMs;
+
+    elapsedMs = 59_999;
+    watcher.check();
+    assertEquals(0, submitted.size());
+    elapsedMs = 60_000;
+    watcher.check();
+    assertEquals(1, submitted.size());
+  }
+
+  @Test
+  void revertingLaterChangesDoesNotRestoreRevokedToken() throws StoreException {
+    UnconfirmedChangeWatcher watcher = watcher(0);
 
     watcher.check();
     watcher.check();
