@@ -105,7 +105,7 @@
       replace: 'false'
     - class: io.rulemaker.membership.leader.replication.MemberChanges
       find: 'String what = "member " + name + " was removed";'
-      replace: 'registry.recordDown(name); String what = "member " + name + " was removed";'
+      replace: 'registry.assumeDown(name); String what = "member " + name + " was removed";'
     - class: io.rulemaker.membership.leader.replication.DeletionCheck
       find: 'node -> deletes(node, active, changed)'
       replace: 'node -> false'

@@ -35,7 +35,7 @@
   section: special-cases
   edits:
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'isSoleWriter() || !control.fences()'
+      find: 'registry.isSoleWriter() || !control.fences()'
       replace: 'true'
 
 - name: two-node-quorate-before-seeing-peer

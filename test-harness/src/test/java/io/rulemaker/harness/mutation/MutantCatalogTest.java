@@ -14,10 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the mutants match the current sources, without compiling or running them. */
+/** Checks that the mutants match the current sources, without running them. */
 class MutantCatalogTest {
   private static final String WITNESS = "io.rulemaker.membership.voter.Witness";
 
@@ -34,6 +35,16 @@ class MutantCatalogTest {
   @Test
   void everyMutantApplies() {
     assertAll(mutants.stream().map(mutant -> () -> checkout.apply(mutant)));
+  }
+
+  @Test
+  @Tag("system")
+  void everyMutantCompiles(@TempDir Path classes) throws Exception {
+    try (MutantCompiler compiler = new MutantCompiler(checkout)) {
+      assertAll(
+          mutants.stream()
+              .map(mutant -> () -> compiler.compile(mutant, classes.resolve(mutant.name()))));
+    }
   }
 
   @Test
