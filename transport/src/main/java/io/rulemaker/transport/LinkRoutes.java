@@ -252,6 +252,10 @@ final class LinkRoutes extends RouteBuilder {
       listener.outranked(outranked.why());
     } else if (arrival instanceof Arrival.Removed) {
       listener.removed();
+    } else if (arrival instanceof Arrival.Duplicate second) {
+      listener.duplicated(second.node(), second.origin());
+    } else if (arrival instanceof Arrival.Refused) {
+      listener.refused();
     } else if (arrival instanceof Arrival.Links state) {
       listener.linked(state.links());
     } else if (arrival instanceof Arrival.NearlyLost silence) {

@@ -27,6 +27,12 @@ public interface MemberChannel extends AutoCloseable {
     /** A member reported that this node was removed from the cluster. */
     record Removed() implements Arrival {}
 
+    /** A second live instance of a node, possibly this one, was refused. */
+    record Duplicate(String node, String origin) implements Arrival {}
+
+    /** This instance was refused, because another live instance of its node is connected. */
+    record Refused() implements Arrival {}
+
     /** A node was heard again after a silence that nearly made it lost. */
     record NearlyLost(NearMiss miss) implements Arrival {}
 

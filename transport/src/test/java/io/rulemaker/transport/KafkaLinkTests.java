@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the Kafka link through a real broker, with each member in its own process. Each test must
@@ -157,6 +159,42 @@ abstract class KafkaLinkTests {
     int mark = peer("c").mark();
     peer("b").sendCommand("big c 3000000");
     peer("c").await(mark, "GOT b 3000000 characters"::equals, "a big message");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  @Order(2)
+  void refusesClone(String name) throws Exception {
+    Map<String, Integer> marks = marks();
+    try (Peer executor =
+        new PeerThread(
+            "x",
+            "kafka:" + address(),
+            timeoutMs,
+            Map.of("key", keys.of("x").toString(), "role", "executor"))) {
+      peer("a").awaitView(marks.get("a"), "a", "b", "c", "x");
+      Peer original = peers.getOrDefault(name, executor);
+      int mark = peer("a").mark();
+      // Another path to the key makes the instance count as running on another host.
+      Path key = keys.of(name).resolveSibling("./" + keys.of(name).getFileName());
+      try (Peer clone =
+          new PeerThread(
+              name,
+              "kafka:" + address(),
+              timeoutMs,
+              Map.of("key", key.toString(), "role", name.equals("x") ? "executor" : "member"))) {
+        clone.await(0, "REFUSED"::equals, "its refusal");
+        original.await(0, ("DUPLICATE " + name)::equals, "the report");
+        clone.sendCommand("send a forged");
+      }
+      original.awaitView(0, "a", "b", "c", "x");
+      original.sendCommand("send a genuine");
+      peer("a").await(mark, ("GOT " + name + " genuine")::equals, "a message of the original");
+      assertEquals(1, outputLines(peer("a"), mark, "GOT " + name).size());
+      assertEquals(List.of(), outputLines(peer("a"), mark, "VIEW"));
+      marks = marks();
+    }
+    awaitFullView(marks);
   }
 
   @Test

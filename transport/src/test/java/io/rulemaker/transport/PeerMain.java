@@ -133,6 +133,16 @@ final class PeerMain implements ClusterLink.Listener {
   }
 
   @Override
+  public void duplicated(String node, String origin) {
+    print("DUPLICATE " + node);
+  }
+
+  @Override
+  public void refused() {
+    print("REFUSED");
+  }
+
+  @Override
   public void outranked(String why) {
     print("OUTRANKED " + why);
   }

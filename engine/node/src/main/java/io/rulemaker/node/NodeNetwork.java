@@ -31,6 +31,15 @@ import java.util.function.Supplier;
 
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
+  static final String CLONE_REMEDY =
+      "run 'rulemaker cluster destroy --yes' on it, and join it under its own name";
+
+  /** Why the other nodes reject this instance. */
+  enum Exclusion {
+    REMOVED,
+    DUPLICATE
+  }
+
   final ClusterLink link;
   final WitnessLink witness;
   final HostReports reports;
@@ -42,7 +51,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   private final MemberLoop loop;
   private final CurrentConfiguration current;
   private final Consumer<ClusterView> viewListener;
-  private final Runnable removalListener;
+  private final Consumer<Exclusion> exclusionListener;
   private final KeyRevocation revocation;
   private volatile Set<String> members;
   private volatile List<String> connected = List.of();
@@ -60,12 +69,12 @@ final class NodeNetwork implements ClusterLink.Listener {
       HostReport.Source report,
       Supplier<Reply> watchdog,
       Consumer<ClusterView> viewListener,
-      Runnable removalListener) {
+      Consumer<Exclusion> exclusionListener) {
     this.loop = loop;
     this.nearMisses = new NearMissRecorder(config.node(), System::currentTimeMillis);
     this.current = current;
     this.viewListener = viewListener;
-    this.removalListener = removalListener;
+    this.exclusionListener = exclusionListener;
     this.revocation = new KeyRevocation(new KeyFiles(config.key()));
     this.members = config.members().keySet();
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
@@ -166,7 +175,21 @@ final class NodeNetwork implements ClusterLink.Listener {
 
   @Override
   public void removed() {
-    loop.later(removalListener);
+    loop.later(() -> exclusionListener.accept(Exclusion.REMOVED));
+  }
+
+  @Override
+  public void refused() {
+    loop.later(() -> exclusionListener.accept(Exclusion.DUPLICATE));
+  }
+
+  @Override
+  public void duplicated(String node, String origin) {
+    EventLogger.LOG.warn(
+        "Refused a duplicate instance of node '{}' ({}). If that host is a clone, {}",
+        node,
+        origin,
+        CLONE_REMEDY);
   }
 
   @Override

@@ -175,7 +175,7 @@ public final class NodeService {
             report,
             this::watchdogStatus,
             this::onView,
-            this::onRemoved);
+            this::onExcluded);
     stored.ifPresent(network::revokeKeysOfRemoved);
     this.integrations =
         new Integrations(
@@ -461,8 +461,17 @@ public final class NodeService {
     return watchdog.status();
   }
 
-  private void onRemoved() {
-    onLeave(new MemberOutput.Leave(worker.isIdle(), "this node is no longer a member"));
+  private void onExcluded(NodeNetwork.Exclusion cause) {
+    if (cause == NodeNetwork.Exclusion.REMOVED) {
+      onLeave(new MemberOutput.Leave(worker.isIdle(), "this node is no longer a member"));
+      return;
+    }
+    worker.refuse("this node is a duplicate");
+    EventLogger.LOG.error(
+        "Refused as a duplicate: another host is connected with the identity of this node. If this host is a clone, {}",
+        NodeNetwork.CLONE_REMEDY);
+    // A restarted clone would replace the original as soon as that is unreachable.
+    stop(ExitCodes.UNAVAILABLE);
   }
 
   private void setLeader(boolean leader) {

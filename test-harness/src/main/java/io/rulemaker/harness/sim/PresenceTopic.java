@@ -1,10 +1,13 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.simulator.Endpoint;
+import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.ViewTracker;
 import io.rulemaker.simulator.VirtualCluster;
+import io.rulemaker.simulator.Watcher;
 import io.rulemaker.transport.kafka.BrokerSilence;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import io.rulemaker.transport.kafka.PresenceTracker;
@@ -18,15 +21,23 @@ import java.util.Map;
  * Simulates the heartbeat topics of the Kafka bus. Each service derives its view from them with the
  * production {@link PresenceTracker}. The loop around it follows {@code KafkaChannel}.
  */
-final class PresenceTopic {
+final class PresenceTopic implements Watcher {
   private final VirtualCluster cluster;
   private final List<Entry> log = new ArrayList<>();
   private final Map<String, Endpoint> instances = new HashMap<>();
+
+  /** Identifies the current boot of each machine. */
+  private final Map<SimulatedMachine, Long> boots = new HashMap<>();
 
   private record Entry(Presence presence, long stampMs, long executorsStampMs) {}
 
   PresenceTopic(VirtualCluster cluster) {
     this.cluster = cluster;
+  }
+
+  @Override
+  public void poweredOff(String node) {
+    boots.keySet().removeIf(machine -> machine.name().equals(node));
   }
 
   ViewTracker newClient(Endpoint end) {
@@ -53,8 +64,9 @@ final class PresenceTopic {
 
     Client(Endpoint self) {
       this.self = self;
-      this.machine = cluster.machine(self.machine());
-      this.instance = Long.toString(self.joinOrder());
+      this.machine = ((SimulatedService) self.receiver()).machine();
+      this.instance =
+          self.joinOrder() + "@" + boots.computeIfAbsent(machine, key -> self.joinOrder());
       this.members = new PresenceTracker(lossDetectionMs(), machine::nowMs);
       this.executors = new PresenceTracker(lossDetectionMs(), machine::nowMs);
       this.silence = new BrokerSilence(machine::nowMs);
@@ -110,11 +122,21 @@ final class PresenceTopic {
         } else {
           members.recordPresence(entry.presence(), position, entry.stampMs());
           executors.tick(entry.executorsStampMs());
+          if (entry.presence().duplicates().containsKey(instance)) {
+            exitAsDuplicate();
+          }
         }
         if (!entry.presence().executor() || !machine.votes()) {
           silence.restart();
         }
       }
+    }
+
+    private void exitAsDuplicate() {
+      if (machine == cluster.machine(machine.name())) {
+        throw new InvariantViolation(machine.name() + " was refused as a duplicate");
+      }
+      cluster.time().after(0, machine::kill);
     }
 
     private PresenceTracker ownTracker() {
@@ -140,8 +162,11 @@ final class PresenceTopic {
     private void write(boolean leaving) {
       writtenMs = machine.nowMs();
       long rank = joining ? -1 : ownTracker().rank(self.machine());
+      Map<String, String> duplicates = new HashMap<>(members.duplicates());
+      duplicates.putAll(executors.duplicates());
       Presence presence =
-          new Presence(self.machine(), instance, rank, leaving, !machine.votes(), position);
+          new Presence(
+              self.machine(), instance, rank, leaving, !machine.votes(), position, duplicates);
       log.add(new Entry(presence, members.nextStampMs(), executors.nextStampMs()));
     }
 

@@ -12,6 +12,7 @@ final class ProductionDetectors {
     if (cluster.network().usesBrokers()) {
       PresenceTopic topic = new PresenceTopic(cluster);
       cluster.network().setViewTrackers(topic::newClient);
+      cluster.watch(topic);
       return topic;
     }
     cluster.network().setViewTrackers(end -> new HeartbeatViewTracker(end, cluster, random));

@@ -262,7 +262,7 @@ public final class SimulationRun {
     if (stepsClock) {
       brokers.stepClock(random);
     } else {
-      random.pick(cluster.machines()).bootCopy();
+      random.pick(cluster.all()).bootCopy();
     }
     DisruptionChecker.run(
         cluster,

@@ -7,6 +7,8 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.MemberChannel.Arrival;
+import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.KeyExchange;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,6 +39,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(DirectChannel.class);
 
   static final String PURPOSE = "jgroups";
+  private static final String DUPLICATE = "duplicate";
   private static final int MAX_REPORTED_SENDERS = 1_000;
   private static final long LINK_REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -182,6 +186,11 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
       } else if (authenticator.isAuthentic(sender, PURPOSE, frame.body(), frame.tag())) {
         // JGroups does not verify the sender, and a TLS connection outlives the key that opened it.
         arrivalListener.accept(new Arrival.Bytes(sender, frame.body()));
+      } else if (peers.containsKey(sender)
+          && authenticator.isAuthentic(sender, DUPLICATE, frame.body(), frame.tag())) {
+        arrivalListener.accept(
+            new Arrival.Duplicate(
+                settings.node(), new String(frame.body(), StandardCharsets.UTF_8)));
       } else {
         reject(sender);
       }
@@ -191,6 +200,23 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
       }
     } catch (BufferUnderflowException e) {
       reject(sender);
+    }
+  }
+
+  @Override
+  public void refusedDuplicate(String node, String address) {
+    arrivalListener.accept(new Arrival.Duplicate(node, address));
+    byte[] body = Bytes.utf8(address);
+    authenticator
+        .tag(node, DUPLICATE, body)
+        .ifPresent(tag -> sendFrame(node, new Frame(tag, body).bytes()));
+  }
+
+  /** A member that has just started may mistake the original, which other members accept. */
+  @Override
+  public void refusedAsDuplicate() {
+    if (reported.members().size() <= 1) {
+      arrivalListener.accept(new Arrival.Refused());
     }
   }
 

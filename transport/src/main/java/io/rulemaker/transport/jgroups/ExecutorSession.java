@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +51,7 @@ final class ExecutorSession implements FailureDetector.Peer {
   private static final byte[] EMPTY = {};
 
   /** The node that has the session. */
-  interface Owner {
+  interface Owner extends DuplicateListener {
 
     void receive(String sender, ByteBuffer frame);
 
@@ -61,7 +63,10 @@ final class ExecutorSession implements FailureDetector.Peer {
   final long id;
   private final Owner owner;
   private final boolean onMember;
-  private final FailureDetector.Watch watch;
+  final FailureDetector.Watch watch;
+
+  /** The addresses from which an executor has connected, each with those that it specified. */
+  final Set<String> origins = ConcurrentHashMap.newKeySet();
 
   // The lock of this object guards the connections and the outgoing frames.
   private final Socket[] sockets;

@@ -27,6 +27,11 @@ final class ExecutorSessions {
   private static final String ADDRESSES = "[\\w.:%\\[\\]-]{1,300}(,[\\w.:%\\[\\]-]{1,300}){0,7}";
   private static final long LEAVE_TIMEOUT_MS = 1_000;
 
+  // The answers to a request for a session.
+  private static final int REJECTED = 0;
+  private static final int ACCEPTED = 1;
+  private static final int DUPLICATE = 2;
+
   private final Map<String, ExecutorSession> sessions = new ConcurrentSkipListMap<>();
   private final ExecutorSession.Owner owner;
   private final FailureDetector detector;
@@ -55,7 +60,11 @@ final class ExecutorSessions {
     out.writeBoolean(session.isEstablished());
     out.writeByte(link);
     out.writeUTF(String.join(",", own));
-    if (new DataInputStream(socket.getInputStream()).readBoolean() && !closed) {
+    int answer = new DataInputStream(socket.getInputStream()).readByte();
+    if (answer == DUPLICATE) {
+      owner.refusedAsDuplicate();
+    }
+    if (answer == ACCEPTED && !closed) {
       session.serve(link, socket);
     } else {
       session.end();
@@ -81,11 +90,24 @@ final class ExecutorSessions {
     if (!text.matches(ADDRESSES) || link >= addresses.size()) {
       throw new ProtocolException("invalid session request");
     }
-    ExecutorSession session = admit(executor, id, addresses, resumes);
-    new DataOutputStream(socket.getOutputStream()).writeBoolean(session != null);
+    String host = socket.getInetAddress().getHostAddress();
+    String origin = host + " " + text;
+    ExecutorSession known = sessions.get(executor);
+    boolean rival =
+        known != null && known.id != id && known.isPresent() && !known.origins.contains(origin);
+    ExecutorSession session = rival ? null : admit(executor, id, addresses, resumes);
     if (session == null) {
+      boolean duplicate = rival && known.watch.outlives(host);
+      if (duplicate) {
+        owner.refusedDuplicate(executor, host);
+      }
+      socket.getOutputStream().write(duplicate ? DUPLICATE : REJECTED);
       socket.close();
     } else {
+      if (session.origins.size() < addresses.size()) {
+        session.origins.add(origin);
+      }
+      socket.getOutputStream().write(ACCEPTED);
       DaemonThread.begin(() -> session.serve(link, socket), "session-reader");
     }
   }

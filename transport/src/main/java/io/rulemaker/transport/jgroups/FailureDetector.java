@@ -6,7 +6,9 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -253,6 +255,7 @@ public final class FailureDetector {
     private long lastTcpRequestMs;
     private int stride = 1;
     private int skippedRounds;
+    private final Map<String, Long> rivalsSinceMs = new HashMap<>();
 
     private Watch(String node, long pairId, List<String> addresses, Peer peer) {
       this.node = node;
@@ -334,6 +337,18 @@ public final class FailureDetector {
           lastSignMs = Math.min(lastSignMs, nowMs() - timeout.ms() - intervalMs());
           callbacks.execute(peer::lost);
         }
+      }
+    }
+
+    /**
+     * Records contact with an instance of the same node at another address. Returns true once this
+     * instance has shown that it is alive too, so that the other one is a duplicate.
+     */
+    boolean outlives(String rival) {
+      synchronized (FailureDetector.this) {
+        long sinceMs = rivalsSinceMs.computeIfAbsent(rival, key -> nowMs());
+        rivalsSinceMs.values().removeIf(each -> lastSignMs - each > timeout.ms() / 2);
+        return lastSignMs - sinceMs > timeout.ms() / 2;
       }
     }
 

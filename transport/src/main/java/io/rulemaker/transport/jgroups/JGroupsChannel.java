@@ -68,6 +68,7 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
       channel.setName(settings.node());
       channel.addAddressGenerator(() -> NodeAddress.of(settings.node(), addresses));
       channel.setReceiver(this);
+      channel.getProtocolStack().<MemberMonitor>findProtocol(MemberMonitor.class).duplicates = this;
       mergeGrace().setExpiryListener(this::reportMembers);
       channel.connect(settings.cluster());
       startHeartbeats(addresses);

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +23,13 @@ import org.jgroups.util.UUID;
 final class MemberMonitor extends Protocol {
   private static final byte[] REQUEST = {1};
   private static final byte[] RESPONSE = {};
+  private static final byte[] REFUSAL = {2};
 
   /** How many of its idle peers a member probes in each round, at least. */
   private static final int PROBES_PER_ROUND = 4;
 
   final FailureDetector detector;
+  volatile DuplicateListener duplicates = new DuplicateListener() {};
   private final RedundantTransport transport;
   private final MergeGrace grace;
   private final Map<Address, Member> members = new ConcurrentHashMap<>();
@@ -134,29 +137,50 @@ final class MemberMonitor extends Protocol {
 
   @Override
   public Object up(Message message) {
-    recordSender(message.getSrc());
-    return consumeHeartbeat(message) ? null : up_prot.up(message);
+    return !admit(message.getSrc()) || consumeHeartbeat(message) ? null : up_prot.up(message);
   }
 
   @Override
   public void up(MessageBatch batch) {
-    recordSender(batch.sender());
+    if (!admit(batch.sender())) {
+      return;
+    }
     batch.removeIf(this::consumeHeartbeat, /* match_all= */ true);
     if (!batch.isEmpty()) {
       up_prot.up(batch);
     }
   }
 
-  private void recordSender(Address sender) {
+  /**
+   * Records a message. Returns false if it comes from another address than the instance of its node
+   * in the view, which only a timeout or a graceful leave makes replaceable.
+   */
+  private boolean admit(Address sender) {
     String name = NodeAddress.name(sender);
     for (Member member : members.values()) {
       if (member.address.equals(sender)) {
         member.watch.messageReceived();
+      } else if (member.name.equals(name) && isElsewhere(sender, member.address)) {
+        List<InetSocketAddress> links = NodeAddress.addresses(sender);
+        String address = Addresses.text(links.get(0));
+        if (member.watch.outlives(address)) {
+          sendHeartbeat(LinkDirectory.identity(links), REFUSAL);
+          duplicates.refusedDuplicate(name, address);
+        }
+        return false;
       } else if (member.name.equals(name)) {
         // A restarted coordinator cannot join until its previous instance is excluded.
         member.watch.otherInstanceSeen();
       }
     }
+    return sender.equals(local_addr) || !name.equals(NodeAddress.name(local_addr));
+  }
+
+  private boolean isElsewhere(Address rival, Address known) {
+    List<InetSocketAddress> links = NodeAddress.addresses(rival);
+    return !members.containsKey(rival)
+        && !links.isEmpty()
+        && Collections.disjoint(links, NodeAddress.addresses(known));
   }
 
   private boolean consumeHeartbeat(Message message) {
@@ -168,8 +192,10 @@ final class MemberMonitor extends Protocol {
     if (!heartbeat) {
       return false;
     }
-    // A member that was excluded gets no response, and so learns that its view is outdated.
-    if (message.getLength() > 0 && sender != null) {
+    if (message.getLength() > 0 && message.getArray()[message.getOffset()] == REFUSAL[0]) {
+      duplicates.refusedAsDuplicate();
+    } else if (message.getLength() > 0 && sender != null) {
+      // A member that was excluded gets no response, and so learns that its view is outdated.
       sendHeartbeat(message.getSrc(), RESPONSE);
     }
     return true;

@@ -324,7 +324,7 @@ final class EncryptedRecordCodec {
         number.matches("\\d{1,18}") ? Long.parseLong(number) : 0);
   }
 
-  private static String header(ConsumerRecord<?, ?> record, String name) {
+  static String header(ConsumerRecord<?, ?> record, String name) {
     Header header = record.headers().lastHeader(name);
     return header == null || header.value() == null
         ? ""
@@ -332,7 +332,7 @@ final class EncryptedRecordCodec {
   }
 
   /** Sanitizes a header value for logging, because an unauthenticated writer may have set it. */
-  private static String printable(String text) {
+  static String printable(String text) {
     String safe = text.replaceAll("[^A-Za-z0-9._-]", "?");
     return safe.substring(0, Math.min(safe.length(), 63));
   }

@@ -3,6 +3,7 @@ package io.rulemaker.transport.kafka;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.identity.KeyExchange;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -40,7 +40,7 @@ public final class KafkaChannel implements MemberChannel {
   private static final int MAX_SILENCE_MS = 60_000;
 
   private volatile KafkaSettings settings;
-  private final String instance = UUID.randomUUID().toString();
+  private final String instance;
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
   private final KafkaViewTracker views;
   private final KafkaClients clients;
@@ -62,6 +62,7 @@ public final class KafkaChannel implements MemberChannel {
 
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
+    this.instance = InstanceNames.next(settings.key());
     this.views =
         new KafkaViewTracker(
             () -> this.settings, instance, arrival -> arrivalListener.accept(arrival));
@@ -210,9 +211,9 @@ public final class KafkaChannel implements MemberChannel {
     if (announcer.isPresent()) {
       keys.receive(announcer.get(), record.value());
     } else if (record.topic().equals(settings.messagesTopic())) {
-      records.message(record).ifPresent(arrivalListener);
+      records.message(record).filter(any -> !views.isFromRival(record)).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.actionsTopic())) {
-      records.action(record).ifPresent(arrivalListener);
+      records.action(record).filter(any -> !views.isFromRival(record)).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.presenceTopic())) {
       clients.presence().setReadOffset(record.offset());
       checked(records.presence(record)).ifPresent(presence -> onMemberPresence(presence, record));

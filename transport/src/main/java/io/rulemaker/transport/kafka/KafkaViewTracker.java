@@ -26,6 +26,7 @@ final class KafkaViewTracker {
   private final Consumer<Arrival> listener;
   private final PresenceTracker memberPresence;
   private final PresenceTracker executors;
+  private final Map<String, String> reportedDuplicates = new HashMap<>();
   private volatile ClusterView view = new ClusterView(0, List.of());
   private volatile Map<String, String> instances = Map.of();
 
@@ -69,6 +70,23 @@ final class KafkaViewTracker {
 
   void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {
     track(memberPresence, presence, record);
+    presence.duplicates().forEach(this::reportDuplicate);
+  }
+
+  private void reportDuplicate(String refused, String node) {
+    if (!refused.equals(reportedDuplicates.put(node, refused))) {
+      String host = EncryptedRecordCodec.printable(InstanceNames.host(refused).split("/", -1)[0]);
+      listener.accept(
+          refused.equals(instance) ? new Arrival.Refused() : new Arrival.Duplicate(node, host));
+    }
+  }
+
+  /** Returns whether a record comes from another host than the sender's instance in the view. */
+  boolean isFromRival(ConsumerRecord<?, ?> record) {
+    String known = instances.get(EncryptedRecordCodec.header(record, "from"));
+    return known != null
+        && InstanceNames.areOnDifferentHosts(
+            known, EncryptedRecordCodec.header(record, "from-instance"));
   }
 
   private void track(PresenceTracker tracker, Presence presence, ConsumerRecord<?, ?> record) {

@@ -2,6 +2,7 @@ package io.rulemaker.transport.kafka;
 
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -127,8 +128,14 @@ final class PresencePublisher implements AutoCloseable {
 
   private void write(long ownRank, boolean leaving) {
     long after = settings.executor() && ownRank >= 0 ? lastWrittenOffset : readOffset;
+    Map<String, String> duplicates = new HashMap<>();
+    if (!settings.executor()) {
+      duplicates.putAll(members.duplicates());
+      duplicates.putAll(executors.duplicates());
+    }
     Presence presence =
-        new Presence(settings.node(), instance, ownRank, leaving, settings.executor(), after);
+        new Presence(
+            settings.node(), instance, ownRank, leaving, settings.executor(), after, duplicates);
     if (settings.executor()) {
       send(records.executorPresence(presence), metadata -> onAcknowledged(metadata, ownRank < 0));
       return;

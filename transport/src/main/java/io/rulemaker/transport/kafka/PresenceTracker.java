@@ -28,17 +28,33 @@ public final class PresenceTracker {
    * @param after the latest offset that the node had seen when it wrote this heartbeat. Readers use
    *     it to detect replays of records written before they started reading. The offset refers to
    *     the presence topic, or to the executors' topic for an executor that has joined.
+   * @param duplicates the instances that this member refuses, each with its node
    */
   public record Presence(
-      String node, String instance, long rank, boolean leaving, boolean executor, long after) {
+      String node,
+      String instance,
+      long rank,
+      boolean leaving,
+      boolean executor,
+      long after,
+      Map<String, String> duplicates) {
+    public Presence {
+      duplicates = duplicates == null ? Map.of() : Map.copyOf(duplicates);
+    }
+
     /** Returns whether another heartbeat differs only in {@link #after}. */
     boolean isSameStateAs(Presence other) {
-      return other.equals(new Presence(node, instance, rank, leaving, executor, other.after));
+      return other.equals(
+          new Presence(node, instance, rank, leaving, executor, other.after, duplicates));
     }
   }
 
   private record Seen(String instance, long rank, long atMs) {}
 
+  /** An instance that has appeared on another host while the incumbent was present. */
+  private record Rival(String instance, String incumbent, long sinceMs) {}
+
+  private final Map<String, Rival> rivals = new HashMap<>();
   private int lossDetectionMs;
   private final Map<String, Seen> seen = new HashMap<>();
   private final TopicClock clock;
@@ -102,9 +118,7 @@ public final class PresenceTracker {
    * an executor is ignored.
    */
   public Optional<NearMiss> recordPresence(Presence presence, long offset, long stampMs) {
-    if (presence.executor()) {
-      undated.add(presence.node());
-    } else {
+    if (!presence.executor()) {
       tick(stampMs);
     }
     long atMs = clock.elapsedMs();
@@ -116,6 +130,15 @@ public final class PresenceTracker {
       return Optional.empty();
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
+    if (before != null
+        && isPresent(before)
+        && InstanceNames.areOnDifferentHosts(before.instance(), presence.instance())) {
+      contest(before, presence);
+      return Optional.empty();
+    }
+    if (presence.executor()) {
+      undated.add(presence.node());
+    }
     // Ignore heartbeats that would restore an old rank: one that was in flight while its sender
     // rejoined, or one from a paused member that has already timed out and must rejoin. An executor
     // has no seniority to lose, and would never rejoin if it missed a change of the timeout.
@@ -140,6 +163,35 @@ public final class PresenceTracker {
         .filter(last -> last.instance().equals(presence.instance()))
         .map(last -> new NearMiss(presence.node(), atMs - last.atMs(), 0))
         .filter(miss -> isNearMiss(miss.silentMs(), lossDetectionMs));
+  }
+
+  /** Keeps the older of two instances on different hosts, until it leaves or times out. */
+  private void contest(Seen incumbent, Presence other) {
+    if (other.rank() >= 0 && other.rank() < incumbent.rank()) {
+      seen.put(other.node(), new Seen(other.instance(), other.rank(), clock.elapsedMs()));
+    } else {
+      rivals.putIfAbsent(
+          other.node(), new Rival(other.instance(), incumbent.instance(), clock.elapsedMs()));
+    }
+  }
+
+  /** Returns the instances that an older one has recently outlived, each with its node. */
+  public Map<String, String> duplicates() {
+    rivals.values().removeIf(rival -> clock.elapsedMs() - rival.sinceMs() > 2 * limitMs());
+    Map<String, String> refused = new HashMap<>();
+    rivals.forEach(
+        (node, rival) -> {
+          if (rival.incumbent().equals(instance(node))
+              && seen.get(node).atMs() - rival.sinceMs()
+                  > new LossDetection(lossDetectionMs).leaseMs()) {
+            refused.put(rival.instance(), node);
+          }
+        });
+    return refused;
+  }
+
+  private boolean isPresent(Seen node) {
+    return node.atMs() > clock.elapsedMs() - limitMs();
   }
 
   /**
@@ -169,7 +221,7 @@ public final class PresenceTracker {
   /** Returns the nodes that are present, in join order. */
   public List<String> members() {
     return seen.entrySet().stream()
-        .filter(entry -> entry.getValue().atMs() > clock.elapsedMs() - limitMs())
+        .filter(entry -> isPresent(entry.getValue()))
         .sorted(Comparator.comparingLong(entry -> entry.getValue().rank()))
         .map(Map.Entry::getKey)
         .toList();

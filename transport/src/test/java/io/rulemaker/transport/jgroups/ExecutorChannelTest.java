@@ -12,6 +12,7 @@ import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -71,6 +72,10 @@ class ExecutorChannelTest {
                 node.events().add(seen.view().members().stream().sorted().toList().toString());
               } else if (arrival instanceof Arrival.Bytes bytes) {
                 node.events().add(bytes.sender() + ": " + new String(bytes.body(), UTF_8));
+              } else if (arrival instanceof Arrival.Duplicate second) {
+                node.events().add("duplicate " + second.node());
+              } else if (arrival instanceof Arrival.Refused) {
+                node.events().add("refused");
               } else if (arrival instanceof Arrival.Links state) {
                 state
                     .links()
@@ -100,6 +105,33 @@ class ExecutorChannelTest {
     y.await("a: heartbeat");
     b.await("x: report");
     b.await("[a, b, y]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "x"})
+  void refusesCloneAtAnotherAddress(String name) throws Exception {
+    Map<String, Node> nodes = new HashMap<>();
+    for (String each : List.of("a", "b", "x")) {
+      nodes.put(each, start(each, members()));
+    }
+    for (Node node : nodes.values()) {
+      node.await("[a, b, x]");
+      node.channel().setLossDetection(8_000);
+    }
+    Node other = nodes.get(name.equals("a") ? "b" : "a");
+
+    addresses = new ArrayList<>(addresses);
+    addresses.set(NODES.indexOf(name), addresses.get(NODES.indexOf("y")));
+    start(name, members()).await("refused");
+
+    nodes.get(name).await("duplicate " + name);
+    other.channel().send(name, "action".getBytes(UTF_8));
+    nodes.get(name).await((name.equals("a") ? "b" : "a") + ": action");
+    assertEquals(
+        List.of(),
+        other.events().stream()
+            .filter(event -> event.matches("refused|\\[(?!a, b, x).*"))
+            .toList());
   }
 
   /** Any participant of the group can send leave requests, suspicions and views for the others. */

@@ -40,7 +40,8 @@ class KafkaRecordFuzzer {
         List.of(
             writer.message("b", "b", new byte[1]).orElseThrow(),
             writer.presence(
-                new Presence("a", "a", 1, /* leaving= */ false, /* executor= */ false, 0)))) {
+                new Presence(
+                    "a", "a", 1, /* leaving= */ false, /* executor= */ false, 0, Map.of())))) {
       var headers = genuine.headers().toArray();
       int part = Math.floorMod(data[0], headers.length + 1);
       ConsumerRecord<byte[], byte[]> record =

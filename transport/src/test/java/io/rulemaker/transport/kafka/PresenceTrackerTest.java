@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,5 +200,29 @@ class PresenceTrackerTest {
     read(heartbeat("a", 1), 100, returnMs + 1_000);
 
     assertEquals(List.of("a", "b"), presenceTracker.members());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsOriginalAndRefusesClone(boolean cloneIsReadFirst) {
+    if (cloneIsReadFirst) {
+      read(Presences.member("a", "2@clone", -1, 0), 50, 0);
+    }
+    for (long atMs = 0; atMs <= 1_500; atMs += 100) {
+      read(Presences.member("a", "1@original", 1, 0), 100, atMs);
+      read(Presences.member("a", "2@clone", 50, 0), 100, atMs);
+      assertEquals("1@original", presenceTracker.instance("a"));
+    }
+    assertEquals(Map.of("2@clone", "a"), presenceTracker.duplicates());
+  }
+
+  @Test
+  void admitsRebootedNodeOnceItsPreviousInstanceHasTimedOut() {
+    read(Presences.member("a", "1@before", 1, 0), 1, 0);
+    for (long atMs = 100; atMs <= 5_000; atMs += 100) {
+      read(Presences.member("a", "2@after", 50, 0), 100, atMs);
+      assertEquals(atMs < 2_000 ? "1@before" : "2@after", presenceTracker.instance("a"));
+      assertEquals(Map.of(), presenceTracker.duplicates());
+    }
   }
 }

@@ -32,6 +32,16 @@ public interface ClusterLink extends AutoCloseable {
     /** Called when a member rejects this node because it was removed from the cluster. */
     default void removed() {}
 
+    /**
+     * Called when a second live instance of a node, possibly of this one, was refused.
+     *
+     * @param origin where that instance runs, as far as the bus knows
+     */
+    default void duplicated(String node, String origin) {}
+
+    /** Called when this instance must exit, because another one has its identity. */
+    default void refused() {}
+
     /** Reports the state of the network links to the other members; see {@link PeerLink}. */
     default void linked(List<PeerLink> links) {}
 
