@@ -14,6 +14,11 @@ import java.util.function.Consumer;
  * that does both, so {@link MemberEndpoint} wraps it as an endpoint.
  */
 public interface MemberChannel extends AutoCloseable {
+  /** The maximum size of a member's message. */
+  int MAX_MESSAGE_BYTES = Compression.MAX_BYTES;
+
+  /** The maximum size of an executor's message. */
+  int MAX_EXECUTOR_MESSAGE_BYTES = ExecutorThrottle.MAX_BYTES;
 
   /** An event that the channel reports to its owner. */
   sealed interface Arrival {

@@ -10,6 +10,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -92,6 +93,9 @@ final class BrokerErrors {
           .formatted(message);
     } else if (cause instanceof AuthorizationException) {
       return forbidden(settings, cause, operation);
+    } else if (cause instanceof RecordTooLargeException) {
+      return "reject a record as too large; raise max.message.bytes of the topics '%s*' to %d"
+          .formatted(settings.prefix(), KafkaTopics.RECORD_LIMIT);
     } else if (cause instanceof InvalidReplicationFactorException) {
       return ("cannot provide replication factor %s: %s; start more brokers, or lower"
               + " replication in node.yaml")

@@ -251,16 +251,16 @@ final class EncryptedRecordCodec {
   }
 
   /** Returns the message in a record, if a cluster node sent it to this node. */
-  Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record) {
+  Optional<Arrival.Bytes> message(ConsumerRecord<byte[], byte[]> record) {
     return message(record, MESSAGE);
   }
 
   /** Returns the message that the leader wrote in a transaction. */
-  Optional<Arrival> action(ConsumerRecord<byte[], byte[]> record) {
+  Optional<Arrival.Bytes> action(ConsumerRecord<byte[], byte[]> record) {
     return message(record, ACTION);
   }
 
-  private Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record, String kind) {
+  private Optional<Arrival.Bytes> message(ConsumerRecord<byte[], byte[]> record, String kind) {
     if (!isAddressedToSelf(record)) {
       return Optional.empty();
     }

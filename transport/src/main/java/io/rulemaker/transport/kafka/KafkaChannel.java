@@ -42,12 +42,15 @@ public final class KafkaChannel implements MemberChannel {
   private volatile KafkaSettings settings;
   private final String instance;
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
+  private final MessageParts messageParts = new MessageParts(warnings);
+  private final MessageParts actionParts = new MessageParts(warnings);
   private final KafkaViewTracker views;
   private final KafkaClients clients;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
   private final BrokerSilence silence = new BrokerSilence(KafkaChannel::monotonicMs);
   private Consumer<Arrival> arrivalListener;
   private EncryptedRecordCodec records;
+  private NodeIdentity identity;
   private KeyExchange keys;
 
   /** The key announcement that this channel's thread must write next; null if there is none. */
@@ -76,7 +79,7 @@ public final class KafkaChannel implements MemberChannel {
   @Override
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     this.arrivalListener = arrivalListener;
-    NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
+    identity = NodeIdentity.open(settings.key(), settings.node());
     keys = new KeyExchange(identity, new MessageAuthenticator(identity));
     RecordCipher cipher = new RecordCipher(identity, settings.cluster());
     cipher.warmUp();
@@ -211,9 +214,9 @@ public final class KafkaChannel implements MemberChannel {
     if (announcer.isPresent()) {
       keys.receive(announcer.get(), record.value());
     } else if (record.topic().equals(settings.messagesTopic())) {
-      records.message(record).filter(any -> !views.isFromRival(record)).ifPresent(arrivalListener);
+      records.message(record).filter(any -> !views.isFromRival(record)).ifPresent(part -> onPart(messageParts, part));
     } else if (record.topic().equals(settings.actionsTopic())) {
-      records.action(record).filter(any -> !views.isFromRival(record)).ifPresent(arrivalListener);
+      records.action(record).filter(any -> !views.isFromRival(record)).ifPresent(part -> onPart(actionParts, part));
     } else if (record.topic().equals(settings.presenceTopic())) {
       clients.presence().setReadOffset(record.offset());
       checked(records.presence(record)).ifPresent(presence -> onMemberPresence(presence, record));
@@ -221,6 +224,13 @@ public final class KafkaChannel implements MemberChannel {
       checked(records.executorPresence(record))
           .ifPresent(presence -> views.onExecutorPresence(presence, record));
     }
+  }
+
+  private void onPart(MessageParts topic, Arrival.Bytes part) {
+    boolean member = identity.isMember(part.sender());
+    topic
+        .join(part, member ? MAX_MESSAGE_BYTES : MAX_EXECUTOR_MESSAGE_BYTES)
+        .ifPresent(arrivalListener);
   }
 
   /**

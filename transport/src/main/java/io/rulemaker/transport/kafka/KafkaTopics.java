@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 final class KafkaTopics {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTopics.class);
 
-  /** The maximum record size in bytes, set on both the topics and the producers. */
-  static final int MAX_RECORD_BYTES = 64 << 20;
+  /** Replaces a record limit that is too low, in bytes. Hosted services allow this much. */
+  static final int RECORD_LIMIT = 1_000_000;
 
   private static final String TIMESTAMP_TYPE = "message.timestamp.type";
   private static final int MESSAGE_PARTITIONS = 16;
@@ -206,7 +206,6 @@ final class KafkaTopics {
     Map<String, String> configs = required();
     configs.put("retention.ms", RETENTION_MS);
     configs.put("segment.ms", RETENTION_MS); // Retention deletes only whole segments.
-    configs.put("max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
     configs.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
     return configs;
   }
@@ -279,6 +278,7 @@ final class KafkaTopics {
     // The partitions come first, because nodes begin to use it once its settings are correct.
     if (corrections.containsKey(TIMESTAMP_TYPE)) {
       changes = newTopicSettings(replicas(topic));
+      changes.putAll(corrections);
       int partitions = usedPartitions(settings, topic.name(), MESSAGE_PARTITIONS);
       if (topic.partitions().size() < partitions) {
         getUnless(
@@ -315,8 +315,8 @@ final class KafkaTopics {
     if ((replicas > 2 && inSync < 2) || inSync > replicas) {
       corrections.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
     }
-    if (Integer.parseInt(value(config, "max.message.bytes")) < MAX_RECORD_BYTES) {
-      corrections.put("max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
+    if (Integer.parseInt(value(config, "max.message.bytes")) < MessageParts.MIN_RECORD_LIMIT) {
+      corrections.put("max.message.bytes", String.valueOf(RECORD_LIMIT));
     }
     return corrections;
   }

@@ -22,6 +22,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.Logger;
@@ -54,6 +55,9 @@ final class MessageSender implements AutoCloseable {
 
   /** How long a call to a producer blocks before the sender checks whether its task has expired. */
   private static final long MAX_BLOCK_MS = 1_000;
+
+  /** Lets a member write a large configuration with few requests. */
+  private static final int BATCH_BYTES = 128 << 10;
 
   /** A task for the sender thread. Tasks are executed in order. */
   private sealed interface Task {
@@ -107,7 +111,9 @@ final class MessageSender implements AutoCloseable {
     properties.put("acks", "all");
     properties.put("enable.idempotence", "true");
     properties.put("linger.ms", "0");
-    properties.put("max.request.size", String.valueOf(KafkaTopics.MAX_RECORD_BYTES));
+    if (!settings.executor()) {
+      properties.putIfAbsent("batch.size", String.valueOf(BATCH_BYTES));
+    }
     properties.put("max.block.ms", String.valueOf(MAX_BLOCK_MS));
     properties.put("delivery.timeout.ms", String.valueOf(deliveryTimeoutMs(settings)));
     properties.putAll(overrides);
@@ -305,13 +311,16 @@ final class MessageSender implements AutoCloseable {
   }
 
   private void produce(Task.Write write) {
+    List<byte[]> parts = MessageParts.split(write.body());
     for (Map.Entry<String, String> to : write.receivers().entrySet()) {
-      Optional<ProducerRecord<byte[], byte[]>> record =
-          leads
-              ? records.action(to.getKey(), to.getValue(), write.body())
-              : records.message(to.getKey(), to.getValue(), write.body());
       try {
-        record.ifPresent(it -> produce(it, write.atNs()));
+        for (byte[] part : parts) {
+          Optional<ProducerRecord<byte[], byte[]>> record =
+              leads
+                  ? records.action(to.getKey(), to.getValue(), part)
+                  : records.message(to.getKey(), to.getValue(), part);
+          record.ifPresent(it -> produce(it, write.atNs()));
+        }
       } catch (TimeoutException e) {
         if (leads) {
           throw e;
@@ -336,7 +345,7 @@ final class MessageSender implements AutoCloseable {
     if (failure == null) {
       return;
     }
-    if (BrokerErrors.isAuthFailure(failure)) {
+    if (BrokerErrors.isAuthFailure(failure) || failure instanceof RecordTooLargeException) {
       warnings.warn(BrokerErrors.text(settings.get(), failure, AclOperation.WRITE));
     } else {
       LOG.debug("Dropped a message that the brokers did not acknowledge: {}", failure.getMessage());

@@ -139,7 +139,7 @@ class EncryptedRecordCodecTest {
   void deliversMessageOnceAndOnlyToAddressedInstance() {
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION).orElseThrow();
     assertFalse(new String(message.value(), StandardCharsets.ISO_8859_1).contains("action"));
-    Arrival.Bytes arrival = (Arrival.Bytes) b.message(read(message)).orElseThrow();
+    Arrival.Bytes arrival = b.message(read(message)).orElseThrow();
     assertEquals("a", arrival.sender());
     assertArrayEquals(ACTION, arrival.body());
     assertTrue(b.message(read(message)).isEmpty(), "a duplicate is ignored");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests topic creation and validation against a real broker, including the error messages for
@@ -71,6 +72,7 @@ class KafkaTopicsTest {
     assertEquals(partitions, new KafkaTopics(settings, TIMEOUT_MS).ensureTopics());
     try (Admin admin = admin()) {
       assertTrue(admin.listTopics().names().get().contains("rulemaker.first.presence"));
+      awaitSetting(admin, settings.messagesTopic(), "max.message.bytes", "1048588");
     }
   }
 
@@ -91,7 +93,7 @@ class KafkaTopicsTest {
     "messages, cleanup.policy, compact, delete",
     "presence, message.timestamp.type, CreateTime, LogAppendTime",
     "orders, min.insync.replicas, 2, 1",
-    "executors, max.message.bytes, 1000000, 67108864",
+    "executors, max.message.bytes, 1000, 1000000",
   })
   void repairsWrongTopicSetting(String topic, String name, String wrong, String right)
       throws Exception {
@@ -176,6 +178,39 @@ class KafkaTopicsTest {
       a.lead();
       a.channel().send("b", "an action".getBytes(StandardCharsets.UTF_8));
       b.await(marks.get(1), "GOT an action"::equals, "a message from the leader");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_048_588, 100_000, 16_384})
+  void deliversLargeMessagesInOrderAfterRecordLimitIsLowered(int limit, @TempDir Path dir)
+      throws Exception {
+    TestKeys keys = new TestKeys(dir);
+    String cluster = "limit" + limit;
+    try (WatchedMember a =
+            new WatchedMember("a", cluster, broker.address(), Map.of(), keys.of("a"), 1);
+        WatchedMember b =
+            new WatchedMember("b", cluster, broker.address(), Map.of(), keys.of("b"), 1)) {
+      a.channel().setLossDetection(TIMEOUT_MS);
+      b.channel().setLossDetection(TIMEOUT_MS);
+      a.await(0, line -> line.matches("VIEW .(a, b|b, a)."), "both members");
+      alter(settings(cluster, 1).messagesTopic(), "max.message.bytes", "" + limit);
+      alter(settings(cluster, 1).actionsTopic(), "max.message.bytes", "" + limit);
+
+      for (boolean leads : List.of(false, true)) {
+        int mark = b.mark();
+        List<String> sent = List.of("first", "0123456".repeat(300_000), "last");
+        a.channel().lead(leads);
+        sent.forEach(text -> a.channel().send("b", text.getBytes(StandardCharsets.UTF_8)));
+
+        b.await(mark, "GOT last"::equals, "the last message");
+        assertEquals(
+            sent.stream().map(text -> ("GOT " + text).hashCode()).toList(),
+            b.since(mark).stream()
+                .filter(line -> line.startsWith("GOT"))
+                .map(String::hashCode)
+                .toList());
+      }
     }
   }
 
