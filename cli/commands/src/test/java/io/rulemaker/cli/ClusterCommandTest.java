@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -343,6 +344,23 @@ class ClusterCommandTest {
     Bus.Kafka bus = (Bus.Kafka) second.bus();
     assertEquals("a.b required user='it''s \"me\"';", bus.properties().get("sasl.jaas.config"));
     assertEquals(Set.of("s1", "s2", "s3"), second.members().keySet());
+  }
+
+  @Test
+  void clustersOfSameNameGetDifferentIdsThatMatchTheirKeys() throws Exception {
+    Set<String> ids = new HashSet<>();
+    for (String host : List.of("k1", "k2")) {
+      String data = "--data=" + directory.resolve("data-" + host);
+      assertEquals(
+          ExitCodes.OK,
+          run(host, "init", "demo", "s1", "--node=s1", "--bootstrap=k:9092", data),
+          err::toString);
+      NodeConfig config = NodeConfigReader.read(config(host));
+      String id = ((Bus.Kafka) config.bus()).clusterId();
+
+      assertEquals(NodeKey.read(config.key()).publicKey().cluster(), id);
+      assertTrue(ids.add(id));
+    }
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  * The settings with which a member connects to the others through Kafka brokers.
  *
  * @param node the name of this member, unique in the cluster
- * @param cluster the name of the cluster, used in the topic names
+ * @param cluster the name and ID of the cluster, used in topic names and transactional IDs
  * @param brokers the bootstrap servers, {@code host:port,…}
  * @param client additional Kafka client properties, such as those for TLS and SASL
  * @param replication the replication factor of newly created topics

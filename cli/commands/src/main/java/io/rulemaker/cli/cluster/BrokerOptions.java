@@ -1,6 +1,7 @@
 package io.rulemaker.cli.cluster;
 
 import io.rulemaker.node.config.Bus;
+import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,10 +32,11 @@ final class BrokerOptions {
               + " repeated.")
   private Map<String, String> properties = new TreeMap<>();
 
+  /** Returns the bus of a new cluster, which gets a random ID on Kafka. */
   Bus bus() {
     return bootstrap == null
         ? new Bus.JGroups()
-        : new Bus.Kafka(bootstrap, replication, properties);
+        : new Bus.Kafka(bootstrap, replication, properties, KeyFiles.newClusterId());
   }
 
   /**

@@ -9,6 +9,7 @@ import io.rulemaker.common.DurableFile;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.transport.identity.EnrolledKey;
@@ -49,7 +50,9 @@ record HostKeys(NodeConfig config) {
    * cluster.
    */
   void create(KeyPair pair, KeyList list) {
-    String cluster = list.cluster().orElseGet(KeyFiles::newClusterId);
+    String onBus = config.bus() instanceof Bus.Kafka kafka ? kafka.clusterId() : null;
+    String cluster =
+        list.cluster().or(() -> Optional.ofNullable(onBus)).orElseGet(KeyFiles::newClusterId);
     // A member that is being added is assigned its member number when its key is enrolled.
     int number =
         config.role().isExecutor()

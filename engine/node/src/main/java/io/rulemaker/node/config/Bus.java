@@ -50,8 +50,10 @@ public sealed interface Bus {
    * @param bootstrap the bootstrap broker addresses, as {@code host:port,…}
    * @param replication the replication factor of each topic
    * @param properties additional Kafka client properties, such as those for TLS and SASL
+   * @param clusterId the random ID that separates clusters of the same name; null if there is none
    */
-  record Kafka(String bootstrap, int replication, Map<String, String> properties) implements Bus {
+  record Kafka(String bootstrap, int replication, Map<String, String> properties, String clusterId)
+      implements Bus {
     public Kafka {
       properties = Map.copyOf(properties);
     }
@@ -61,7 +63,7 @@ public sealed interface Bus {
       return new KafkaChannel(
           new KafkaSettings(
               config.node(),
-              config.cluster(),
+              clusterId == null ? config.cluster() : config.cluster() + "." + clusterId,
               bootstrap,
               properties,
               replication,

@@ -82,6 +82,7 @@ public final class ClusterFiles {
   private static String busYaml(Bus.Kafka kafka) {
     StringBuilder text = new StringBuilder("# Members communicate through these brokers.\n");
     text.append("bus:\n  kafka:\n    bootstrap: ").append(quoted(kafka.bootstrap()));
+    text.append("\n    cluster-id: '").append(kafka.clusterId()).append("'");
     text.append("\n    replication: ").append(kafka.replication()).append('\n');
     if (!kafka.properties().isEmpty()) {
       text.append("    properties:\n");

@@ -102,6 +102,7 @@ public final class NodeConfigReader {
   record WrittenKafka(
       String bootstrap,
       Integer replication,
+      String clusterId,
       @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> properties) {}
 
   private NodeConfigReader(Path file, YamlFile yaml) {
@@ -259,7 +260,14 @@ public final class NodeConfigReader {
             pointer, "is a secret, but the file is world-readable; run: chmod 600 " + file);
       }
     }
-    return new Bus.Kafka(bootstrap, replication, kafka.properties());
+    return new Bus.Kafka(bootstrap, replication, kafka.properties(), clusterId(kafka.clusterId()));
+  }
+
+  private String clusterId(String id) throws YamlException {
+    if (id != null && !id.matches("[0-9a-f]{16}")) {
+      throw mustBe("/bus/kafka/cluster-id", "16 lowercase hexadecimal digits", id);
+    }
+    return id;
   }
 
   private boolean isWorldReadable() throws YamlException {
