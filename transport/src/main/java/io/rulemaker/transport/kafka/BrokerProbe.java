@@ -3,13 +3,17 @@ package io.rulemaker.transport.kafka;
 import io.rulemaker.common.HostPort;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.List;
 
 /**
  * Diagnoses what the Kafka client does not report: whether a server listens at the brokers'
- * addresses, and whether it expects TLS. Sends an ApiVersions request, the first request of every
- * Kafka client, which needs no authentication.
+ * bootstrap and advertised addresses, and whether it expects TLS. Sends an ApiVersions request, the
+ * first request of every Kafka client, which needs no authentication.
  */
 record BrokerProbe(KafkaSettings settings) {
   private static final int TIMEOUT_MS = 2_000;
@@ -37,8 +41,11 @@ record BrokerProbe(KafkaSettings settings) {
    * to an out-of-memory error.
    */
   void checkTls() throws RetriableBrokerException {
-    try {
-      if (!usesTls() && firstByte() == TLS_ALERT) {
+    if (usesTls()) {
+      return;
+    }
+    try (Socket socket = connectToAny(settings.brokers())) {
+      if (firstByte(socket) == TLS_ALERT) {
         throw new RetriableBrokerException(settings, mismatch(), null);
       }
     } catch (IOException e) {
@@ -48,16 +55,45 @@ record BrokerProbe(KafkaSettings settings) {
 
   /** Returns why the brokers do not respond, and how to fix it. */
   String diagnose() {
-    try {
-      return firstByte() == (usesTls() ? RESPONSE_FIRST_BYTE : TLS_ALERT)
-          ? mismatch()
-          : "are not responding; check bootstrap and security.protocol in node.yaml, and"
-              + " the broker logs";
+    try (Socket socket = connectToAny(settings.brokers())) {
+      int first = firstByte(socket);
+      if (first == (usesTls() ? RESPONSE_FIRST_BYTE : TLS_ALERT)) {
+        return mismatch();
+      }
+      InetSocketAddress server = (InetSocketAddress) socket.getRemoteSocketAddress();
+      return diagnoseAdvertised(
+          first < 0 ? List.of() : AdvertisedAddresses.query(settings, server, TIMEOUT_MS));
     } catch (IOException e) {
-      return ("are unreachable (%s); check bootstrap in node.yaml, that the brokers are"
-              + " running, and any firewalls")
-          .formatted(e.getMessage());
+      return "are unreachable (%s); check bootstrap in node.yaml, and %s"
+          .formatted(e.getMessage(), remedy(e.getCause()));
     }
+  }
+
+  private static String diagnoseAdvertised(List<String> addresses) {
+    for (String address : addresses) {
+      try {
+        connectToAny(address).close();
+      } catch (IOException e) {
+        return ("advertise an address that this node cannot reach (%s); correct advertised.listeners"
+                + " of that broker, or check %s")
+            .formatted(e.getMessage(), remedy(e.getCause()));
+      }
+    }
+    return addresses.isEmpty()
+        ? "are not responding; check bootstrap and security.protocol in node.yaml, and the broker logs"
+        : "are not responding; check the broker logs, and the advertised addresses " + addresses;
+  }
+
+  /** Returns what the operator must check after a failed connection attempt. */
+  private static String remedy(Throwable failure) {
+    if (failure instanceof ConnectException) {
+      return "that a broker is running and listens on that port";
+    } else if (failure instanceof SocketTimeoutException) {
+      return "that the host is up and no firewall drops packets to that port";
+    } else if (failure instanceof UnknownHostException) {
+      return "name resolution on this node";
+    }
+    return "the route to that host, and that no firewall rejects the connection";
   }
 
   private String mismatch() {
@@ -67,18 +103,17 @@ record BrokerProbe(KafkaSettings settings) {
         .formatted(usesTls() ? "do not use" : "require", sasl + (usesTls() ? "PLAINTEXT" : "SSL"));
   }
 
-  /**
-   * Returns the first response byte of the first reachable broker, or -1 if that broker sends
-   * nothing.
-   */
-  private int firstByte() throws IOException {
+  /** Connects to the first reachable one of several addresses, which are separated by commas. */
+  private static Socket connectToAny(String addresses) throws IOException {
     IOException failure = null;
-    for (String address : settings.brokers().split(",")) {
-      try (Socket socket = new Socket()) {
+    for (String address : addresses.split(",")) {
+      Socket socket = new Socket();
+      try {
         socket.setSoTimeout(TIMEOUT_MS);
         socket.connect(endpoint(address.strip()), TIMEOUT_MS);
-        return firstByte(socket);
+        return socket;
       } catch (IOException | IllegalArgumentException e) {
+        socket.close();
         failure = new IOException(address.strip() + ": " + e.getMessage(), e);
       }
     }
@@ -88,7 +123,7 @@ record BrokerProbe(KafkaSettings settings) {
   private static InetSocketAddress endpoint(String address) throws IOException {
     InetSocketAddress endpoint = HostPort.parse(address).resolve();
     if (endpoint.isUnresolved()) {
-      throw new IOException("no such host");
+      throw new UnknownHostException("no such host");
     }
     return endpoint;
   }

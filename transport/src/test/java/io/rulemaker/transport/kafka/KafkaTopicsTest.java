@@ -288,7 +288,7 @@ class KafkaTopicsTest {
         new KafkaSettings("a", "x", "127.0.0.1:1", Map.of(), 1, Path.of("key"), 3_000, false);
     assertEquals(
         "brokers '127.0.0.1:1' are unreachable (127.0.0.1:1: Connection refused);"
-            + " check bootstrap in node.yaml, that the brokers are running, and any firewalls",
+            + " check bootstrap in node.yaml, and that a broker is running and listens on that port",
         assertThrows(
                 RetriableBrokerException.class,
                 () -> new KafkaTopics(nowhere, 1_000).ensureTopics())
