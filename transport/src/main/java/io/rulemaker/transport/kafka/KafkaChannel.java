@@ -214,9 +214,15 @@ public final class KafkaChannel implements MemberChannel {
     if (announcer.isPresent()) {
       keys.receive(announcer.get(), record.value());
     } else if (record.topic().equals(settings.messagesTopic())) {
-      records.message(record).filter(any -> !views.isFromRival(record)).ifPresent(part -> onPart(messageParts, part));
+      records
+          .message(record)
+          .filter(any -> !views.isFromRival(record))
+          .ifPresent(part -> onPart(messageParts, part));
     } else if (record.topic().equals(settings.actionsTopic())) {
-      records.action(record).filter(any -> !views.isFromRival(record)).ifPresent(part -> onPart(actionParts, part));
+      records
+          .action(record)
+          .filter(any -> !views.isFromRival(record))
+          .ifPresent(part -> onPart(actionParts, part));
     } else if (record.topic().equals(settings.presenceTopic())) {
       clients.presence().setReadOffset(record.offset());
       checked(records.presence(record)).ifPresent(presence -> onMemberPresence(presence, record));

@@ -58,6 +58,10 @@ public final class PresenceTracker {
   private int lossDetectionMs;
   private final Map<String, Seen> seen = new HashMap<>();
   private final TopicClock clock;
+  private final LongSupplier monotonicMs;
+
+  /** When each node's last heartbeat was read. Unlike the topic's clock, this counts outages. */
+  private final Map<String, Long> readMs = new HashMap<>();
 
   /** The executors that have written since the last stamp. Their silence begins at the next one. */
   private final Set<String> undated = new HashSet<>();
@@ -68,6 +72,7 @@ public final class PresenceTracker {
   /** Creates a tracker that reads this node's monotonic clock. */
   public PresenceTracker(int lossDetectionMs, LongSupplier monotonicMs) {
     this.lossDetectionMs = lossDetectionMs;
+    this.monotonicMs = monotonicMs;
     this.clock = new TopicClock(monotonicMs);
   }
 
@@ -130,9 +135,7 @@ public final class PresenceTracker {
       return Optional.empty();
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
-    if (before != null
-        && isPresent(before)
-        && InstanceNames.areOnDifferentHosts(before.instance(), presence.instance())) {
+    if (before != null && isContested(before, presence)) {
       contest(before, presence);
       return Optional.empty();
     }
@@ -157,12 +160,19 @@ public final class PresenceTracker {
       return Optional.empty();
     }
     lateSinceMs.remove(presence.node());
+    readMs.put(presence.node(), monotonicMs.getAsLong());
     seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
     // A local stall cannot contribute, because the silence is measured by the topic's clock.
     return Optional.ofNullable(before)
         .filter(last -> last.instance().equals(presence.instance()))
         .map(last -> new NearMiss(presence.node(), atMs - last.atMs(), 0))
         .filter(miss -> isNearMiss(miss.silentMs(), lossDetectionMs));
+  }
+
+  private boolean isContested(Seen incumbent, Presence other) {
+    return InstanceNames.areOnDifferentHosts(incumbent.instance(), other.instance())
+        && isPresent(incumbent)
+        && monotonicMs.getAsLong() - readMs.get(other.node()) < limitMs();
   }
 
   /** Keeps the older of two instances on different hosts, until it leaves or times out. */

@@ -225,4 +225,12 @@ class PresenceTrackerTest {
       assertEquals(Map.of(), presenceTracker.duplicates());
     }
   }
+
+  @Test
+  void admitsNodeThatRebootedDuringBrokerOutageAtOnce() {
+    read(Presences.member("a", "1@before", 1, 0), 1, 0);
+    read(Presences.member("a", "2@after", -1, 0), 2, 60_000);
+
+    assertEquals("2@after", presenceTracker.instance("a"));
+  }
 }
