@@ -8,12 +8,15 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.InvariantViolation;
@@ -401,8 +404,7 @@ final class ConvergenceChecker {
    * are legitimate, because moving one resource can make it worthwhile to move another in the next
    * decision. This method therefore simulates the leader's last decision on a copy of the CIB, and
    * expects the real and the simulated state to require the same actions. Extra restarts in the
-   * simulated state are ignored, because the simulation keeps the history of deleted resources. So
-   * are its unfencings, whose results it does not record.
+   * simulated state are ignored, because the simulation keeps the history of deleted resources.
    */
   private String findUnexplainedActions() {
     Reply.State state = leading();
@@ -413,8 +415,7 @@ final class ConvergenceChecker {
       List<String> more = new ArrayList<>(expected);
       more.removeAll(required);
       if (!expected.containsAll(required)
-          || !more.stream()
-              .allMatch(one -> one.startsWith("Restart") || one.startsWith("Fence (on)"))) {
+          || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
         return "Leader %s is idle, but its CIB requires %s; expected %s"
             .formatted(state.node(), required, expected);
       }
@@ -428,15 +429,27 @@ final class ConvergenceChecker {
       return List.of();
     }
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);
+    List<GraphAction> unfencings = new ArrayList<>();
+    SimulationListener listener =
+        new SimulationListener() {
+          @Override
+          public void executed(GraphAction action, ActionNames names) {
+            if ("on".equals(action.meta().get("stonith_action"))) {
+              unfencings.add(action);
+            }
+          }
+        };
     try {
       Element after =
-          new Simulation(
-                  new Scheduler(cluster.policies()),
-                  request,
-                  new SimulationListener() {},
-                  input.atSeconds())
+          new Simulation(new Scheduler(cluster.policies()), request, listener, input.atSeconds())
               .run(input.cib().copy())
               .cib();
+      for (GraphAction unfencing : unfencings) { // Like crm_simulate, the simulation omits these.
+        NodeState node = NodeState.of(after, unfencing.node());
+        node.setAttribute("#node-unfenced", Long.toString(input.atSeconds()));
+        node.setAttribute("#digests-all", unfencing.meta().get("digests_all"));
+        node.setAttribute("#digests-secure", unfencing.meta().get("digests_secure"));
+      }
       return summary(after, input.atSeconds());
     } catch (CibException e) {
       throw new IllegalStateException(e);
