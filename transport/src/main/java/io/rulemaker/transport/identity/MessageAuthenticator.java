@@ -30,6 +30,9 @@ import javax.crypto.spec.SecretKeySpec;
  * header also contains the new certificate, so that no receiver has to learn it beforehand.
  */
 public final class MessageAuthenticator {
+  /** The length of a {@link #shortTag}: two key IDs, an empty list of certificates and an HMAC. */
+  public static final int SHORT_TAG_BYTES = 2 * Long.BYTES + Character.BYTES + 32;
+
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final int MAX_CACHED_SECRETS = 4_096;
 
@@ -59,6 +62,10 @@ public final class MessageAuthenticator {
 
   /** Returns the secret for messages to a node; empty if the node has no valid key. */
   public Optional<Secret> secretTo(String peer) {
+    return secretTo(peer, renewals());
+  }
+
+  private Optional<Secret> secretTo(String peer, int certificates) {
     NodeKey own = identity.key();
     return identity
         .list()
@@ -67,7 +74,7 @@ public final class MessageAuthenticator {
         .flatMap(
             entry -> {
               byte[] receiver = Longs.toByteArray(entry.key().id());
-              ByteBuffer header = ByteBuffer.wrap(concat(header(own, renewals()), receiver));
+              ByteBuffer header = ByteBuffer.wrap(concat(header(own, certificates), receiver));
               return derive(own, entry.key()).map(pair -> new Secret(header, pair.outbound()));
             });
   }
@@ -111,8 +118,23 @@ public final class MessageAuthenticator {
    * valid key.
    */
   public Optional<byte[]> tag(String peer, String purpose, byte[] body) {
-    return secretTo(peer)
-        .map(secret -> concat(secret.header().array(), mac(secret.key(), purpose, body)));
+    return secretTo(peer).map(secret -> tag(secret, purpose, body));
+  }
+
+  private byte[] tag(Secret secret, String purpose, byte[] body) {
+    return concat(secret.header().array(), mac(secret.key(), purpose, body));
+  }
+
+  /** Returns a {@link #tag} without certificates, which only a peer that knows the key accepts. */
+  public Optional<byte[]> shortTag(String peer, String purpose, byte[] body) {
+    return secretTo(peer, 0).map(secret -> tag(secret, purpose, body));
+  }
+
+  /** Checks a {@link #shortTag}. A forged one is cheap, because no certificate is verified. */
+  public boolean isAuthenticShortTag(String peer, String purpose, byte[] body, byte[] tag) {
+    return tag.length == SHORT_TAG_BYTES
+        && ByteBuffer.wrap(tag).getChar(Long.BYTES) == 0
+        && isAuthentic(peer, purpose, body, tag);
   }
 
   /** Returns whether a {@link #tag} proves that a peer wrote a message to this node. */

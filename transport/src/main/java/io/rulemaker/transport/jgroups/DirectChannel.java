@@ -100,6 +100,9 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
           null);
     }
     addresses = Addresses.own(settings.node(), settings.addresses(), settings.peers());
+    if (!addresses.stream().allMatch(own -> own.getAddress().isLoopbackAddress())) {
+      KernelSettings.enableMtuProbing();
+    }
     NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
     authenticator = new MessageAuthenticator(identity);
     // This also compiles the elliptic curve code before all members begin their handshakes.
@@ -164,6 +167,11 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     now.sort(Comparator.comparing(PeerLink::node).thenComparing(PeerLink::number));
     if (!now.equals(reportedLinks)) {
       reportedLinks = now;
+      now.stream()
+          .filter(PeerLink::dropsLargePackets)
+          .mapToInt(PeerLink::pathMtu)
+          .min()
+          .ifPresent(KernelSettings::fitSegments);
       arrivalListener.accept(new Arrival.Links(now));
     }
   }

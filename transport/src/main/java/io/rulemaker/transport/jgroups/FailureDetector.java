@@ -69,6 +69,11 @@ public final class FailureDetector {
   /** Sends UDP heartbeats without blocking. */
   public interface Datagrams {
     void send(String node, InetSocketAddress destination, Heartbeat heartbeat);
+
+    /** Returns the MTU of a link's interface in bytes, or 0 if the link is not to be probed. */
+    default int interfaceMtu(int link) {
+      return 0;
+    }
   }
 
   private final LongSupplier clockMs;
@@ -199,23 +204,27 @@ public final class FailureDetector {
           && isFrom.test(watch.node)) {
         if (heartbeat.response()) {
           watch.acceptResponse(heartbeat);
-        } else if (watch.acceptRequest(heartbeat, source)) {
+        } else if (heartbeat.isProbe() || watch.acceptRequest(heartbeat, source)) {
           out.send(watch.node, source, heartbeat.toResponse());
         }
       }
     }
   }
 
-  /** Returns the state of the links to the peers that have several. */
+  /** Returns the state of the links to the peers that have several, or a reduced path MTU. */
   synchronized List<PeerLink> links() {
     return watches.stream()
-        .filter(watch -> watch.links.size() > 1)
+        .filter(
+            watch ->
+                watch.links.size() > 1
+                    || watch.links.stream().anyMatch(link -> link.state.dropsLargePackets()))
         .flatMap(watch -> watch.links.stream().map(link -> link.state))
         .toList();
   }
 
   /** What has been received from one peer on one link. */
   private static final class Link {
+    final PathMtu mtu = new PathMtu();
     PeerLink state;
     InetSocketAddress destination;
     boolean destinationIsFixed;
@@ -414,7 +423,14 @@ public final class FailureDetector {
         Link link = links.get(response.link());
         long nowMs = nowMs();
         long stampMs = response.stampMs();
-        if (stampMs <= link.lastResponseStampMs || nowMs - stampMs >= timeout.ms()) {
+        if (nowMs - stampMs >= timeout.ms()) {
+          return;
+        }
+        if (response.isProbe()) {
+          link.mtu.confirm(response.probeBytes());
+          return;
+        }
+        if (stampMs <= link.lastResponseStampMs) {
           return;
         }
         if (!isUdpFlowing(link, nowMs)) {
@@ -459,6 +475,12 @@ public final class FailureDetector {
         if (destination != null) {
           Heartbeat request = new Heartbeat(pairId, link.state.number(), false, nowMs);
           sends.add(() -> out.send(node, destination, request));
+          if (isUdpFlowing(link, nowMs)) {
+            for (int bytes : link.mtu.nextRound(out.interfaceMtu(request.link()))) {
+              Heartbeat probe = new Heartbeat(pairId, request.link(), false, nowMs, bytes);
+              sends.add(() -> out.send(node, destination, probe));
+            }
+          }
         }
         checkUdp(link, nowMs);
         checkConnection(link, nowMs);
@@ -505,6 +527,7 @@ public final class FailureDetector {
               || link.lacksUdp()
               || nowMs - link.lastArrivalMs() >= timeout.ms())) {
         link.keepConnectionUntilMs = nowMs + stallMs();
+        link.mtu.searchNow();
         int number = link.state.number();
         callbacks.execute(() -> peer.reconnect(number));
       }
@@ -522,8 +545,12 @@ public final class FailureDetector {
       if (up != old.up()) {
         link.state =
             new PeerLink(node, old.number(), old.address(), up, System.currentTimeMillis());
-        linksChanged = true;
       }
+      int pathMtu = link.mtu.limitBytes();
+      if (pathMtu != link.state.pathMtu()) {
+        link.state = link.state.withPathMtu(pathMtu);
+      }
+      linksChanged |= !link.state.equals(old);
     }
   }
 }

@@ -5,7 +5,11 @@ import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
@@ -22,18 +26,25 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
 
   private static final long BIND_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Limits the datagrams that are read between two checks, so that a flood cannot stop them. */
+  /** Limits the datagrams that are read from one link, so that a flood cannot starve the others. */
   private static final int MAX_BATCH = 256;
+
+  private static final int IPV4_HEADER_BYTES = 28;
+  private static final int IPV6_HEADER_BYTES = 48;
+  private static final int MAX_PACKET_BYTES = 65_535;
 
   private final FailureDetector detector;
   private final List<InetSocketAddress> own;
   private final MessageAuthenticator authenticator;
   private final Selector selector = Selector.open();
   private final DatagramChannel[] channels;
+  private final NetworkInterface[] devices;
+  private final int[] mtus;
   private final boolean[] failureLogged;
   private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
   private final DaemonThread thread = new DaemonThread(this::run, "heartbeats");
   private volatile boolean closed;
+  private long nextCheckNs;
 
   /** Creates the loop, given the local address of each link. */
   HeartbeatLoop(
@@ -43,6 +54,8 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
     this.own = List.copyOf(own);
     this.authenticator = authenticator;
     this.channels = new DatagramChannel[own.size()];
+    this.devices = new NetworkInterface[own.size()];
+    this.mtus = new int[own.size()];
     this.failureLogged = new boolean[own.size()];
   }
 
@@ -59,7 +72,9 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
           nextBindNs = System.nanoTime() + BIND_INTERVAL_NS;
           bind();
         }
-        selector.select(this::receive, Math.max(1, detector.check(this)));
+        long delayMs = Math.max(1, detector.check(this));
+        nextCheckNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
+        selector.select(this::receive, delayMs);
       } catch (IOException | RuntimeException e) { // Without this thread, no node is ever lost.
         LOG.error("Internal error while exchanging heartbeats; retrying", e);
         Util.sleep(100);
@@ -77,7 +92,6 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
           channel.bind(own.get(link)).configureBlocking(false);
           channel.register(selector, SelectionKey.OP_READ, link);
           channels[link] = channel;
-          NeighborCache.keepOnCarrierLoss(own.get(link).getAddress());
         } catch (IOException e) {
           channel.close();
           if (!failureLogged[link]) {
@@ -90,13 +104,37 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
           }
         }
       }
+      mtus[link] = channels[link] == null ? 0 : readMtu(link);
     }
+  }
+
+  /** Returns the MTU of a link's interface, or 0, and prepares an interface that is new. */
+  private int readMtu(int link) {
+    try {
+      InetAddress address = own.get(link).getAddress();
+      if (devices[link] == null && !address.isLoopbackAddress()) {
+        devices[link] = NetworkInterface.getByInetAddress(address);
+        if (devices[link] != null) {
+          KernelSettings.keepNeighborCache(devices[link], address);
+        }
+      }
+      return devices[link] == null ? 0 : Math.min(devices[link].getMTU(), MAX_PACKET_BYTES);
+    } catch (SocketException e) {
+      devices[link] = null; // The interface was removed or renamed.
+      return 0;
+    }
+  }
+
+  @Override
+  public int interfaceMtu(int link) {
+    return link < mtus.length ? mtus[link] : 0;
   }
 
   private void receive(SelectionKey key) {
     int link = (int) key.attachment();
     try {
-      for (int i = 0; i < MAX_BATCH; i++) {
+      // A late check would count as a stall of this host, and delay the detection of a loss.
+      for (int i = 0; i < MAX_BATCH && (i == 0 || System.nanoTime() - nextCheckNs < 0); i++) {
         if (!(channels[link].receive(buffer.clear()) instanceof InetSocketAddress source)) {
           return;
         }
@@ -116,7 +154,10 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
   public void send(String node, InetSocketAddress destination, Heartbeat heartbeat) {
     DatagramChannel channel =
         heartbeat.link() < channels.length ? channels[heartbeat.link()] : null;
-    byte[] datagram = channel == null ? null : heartbeat.datagram(authenticator, node).orElse(null);
+    int headerBytes =
+        destination.getAddress() instanceof Inet4Address ? IPV4_HEADER_BYTES : IPV6_HEADER_BYTES;
+    byte[] datagram =
+        channel == null ? null : heartbeat.datagram(authenticator, node, headerBytes).orElse(null);
     try {
       if (datagram != null) {
         channel.send(ByteBuffer.wrap(datagram), destination);

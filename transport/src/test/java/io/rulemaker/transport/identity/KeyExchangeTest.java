@@ -99,6 +99,18 @@ class KeyExchangeTest {
   }
 
   @Test
+  void shortTagNeverCausesTheVerificationOfCertificates() {
+    b.renew();
+
+    assertFalse(a.authenticator.isAuthenticShortTag("b", "test", BODY, b.tag(a)));
+    assertNotEquals(b.identity.key().publicKey(), a.identity.list().find("b").orElseThrow().key());
+
+    b.announceTo(a);
+    byte[] tag = b.authenticator.shortTag("a", "test", BODY).orElseThrow();
+    assertTrue(a.authenticator.isAuthenticShortTag("b", "test", BODY, tag));
+  }
+
+  @Test
   void executorAnnouncesNothingUntilItRenewsItsKey() throws IOException {
     Node x = new Node("x");
     assertTrue(a.exchange.poll(Instant.now()).isPresent());

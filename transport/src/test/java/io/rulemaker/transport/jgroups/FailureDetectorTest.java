@@ -10,9 +10,12 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the detector on a virtual clock, against a peer that only answers requests. */
@@ -31,6 +34,8 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
   private long nowMs;
   private long lastAnswerMs;
   private long lostMs = -1;
+  private int interfaceMtu;
+  private IntPredicate passes = bytes -> true;
 
   private void start(int lossDetectionMs, int links) {
     detector =
@@ -66,10 +71,15 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
   public void send(String node, InetSocketAddress destination, Heartbeat heartbeat) {
     sent.add(heartbeat);
     destinations.add(destination);
-    if (!heartbeat.response() && udp[heartbeat.link()]) {
+    if (!heartbeat.response() && udp[heartbeat.link()] && passes.test(heartbeat.probeBytes())) {
       lastAnswerMs = nowMs;
       receive(heartbeat.toResponse());
     }
+  }
+
+  @Override
+  public int interfaceMtu(int link) {
+    return interfaceMtu;
   }
 
   @Override
@@ -104,6 +114,51 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
 
   private List<Boolean> linksUp() {
     return detector.links().stream().map(PeerLink::up).toList();
+  }
+
+  private List<Integer> pathMtus() {
+    return detector.links().stream().map(PeerLink::pathMtu).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1500,1400", "1500,1499", "1500,576", "9000,1500", "9000,8999", "65535,1280"})
+  void reportsPathMtuUntilThePathIsRepaired(int fullBytes, int limitBytes) {
+    interfaceMtu = fullBytes;
+    start(7_000, 1);
+    assertEquals(List.of(), pathMtus());
+
+    passes = bytes -> bytes <= limitBytes;
+    run(15_000);
+    assertEquals(List.of(limitBytes), pathMtus());
+
+    passes = bytes -> true;
+    run(15_000);
+    assertEquals(List.of(), pathMtus());
+    assertNotLost();
+  }
+
+  @Test
+  void neitherRandomLossNorOutageLooksLikeBlackHole() {
+    interfaceMtu = 1_500;
+    start(7_000, 1);
+    Random random = new Random(1);
+    passes = bytes -> random.nextInt(5) > 0;
+    for (int second = 0; second < 3_600; second++) {
+      setLink(0, second % 23 > 4);
+      run(1_000);
+      assertEquals(List.of(), pathMtus());
+    }
+  }
+
+  @Test
+  void stalledConnectionStartsTheMtuSearchAtOnce() {
+    interfaceMtu = 1_500;
+    start(7_000, 1);
+    passes = bytes -> bytes <= 900;
+    tcp[0] = false;
+    run(6_000);
+
+    assertEquals(List.of(900), pathMtus());
   }
 
   @ParameterizedTest

@@ -56,7 +56,7 @@ class FrameTest {
     Heartbeat request = new Heartbeat(42, 1, /* response= */ false, 1_000);
     MessageAuthenticator sender = authenticator("a");
     MessageAuthenticator receiver = authenticator("b");
-    golden.assertMatches(request.datagram(sender, "b").orElseThrow());
+    golden.assertMatches(request.datagram(sender, "b", 28).orElseThrow());
 
     ByteBuffer in = ByteBuffer.wrap(golden.bytes());
     assertEquals(request, Heartbeat.read(in).orElseThrow());
@@ -64,6 +64,19 @@ class FrameTest {
     assertTrue(request.isAuthentic(receiver, "a", tag));
     assertFalse(request.toResponse().isAuthentic(receiver, "a", tag), "changed into a response");
     assertFalse(request.isAuthentic(sender, "b", tag), "reflected to its sender");
+  }
+
+  @Test
+  void padsOnlyTheRequestOfProbe() throws Exception {
+    Heartbeat request = new Heartbeat(42, 1, /* response= */ false, 1_000, 1_500);
+    byte[] datagram = request.datagram(authenticator("a"), "b", 28).orElseThrow();
+
+    assertEquals(1_472, datagram.length);
+    ByteBuffer in = ByteBuffer.wrap(datagram);
+    assertEquals(request, Heartbeat.read(in).orElseThrow());
+    MessageAuthenticator receiver = authenticator("b");
+    assertTrue(request.isAuthentic(receiver, "a", Bytes.rest(in)));
+    assertEquals(71, request.toResponse().datagram(receiver, "a", 28).orElseThrow().length);
   }
 
   private MessageAuthenticator authenticator(String node) throws Exception {

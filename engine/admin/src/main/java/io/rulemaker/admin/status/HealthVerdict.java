@@ -271,6 +271,12 @@ public final class HealthVerdict {
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
     addFor(links, ERROR, "link-down", "A redundant link is down");
+    List<String> narrow =
+        state.links().stream()
+            .filter(PeerLink::dropsLargePackets)
+            .map(link -> link.node() + " (" + link.pathMtu() + " bytes)")
+            .toList();
+    addFor(narrow, WARNING, "path-mtu", "The path MTU is below the MTU of the interface");
     witness();
     configuration();
     List<String> awaited =

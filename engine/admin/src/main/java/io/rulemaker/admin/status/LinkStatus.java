@@ -20,7 +20,8 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
   /** Returns the links as lines of text, grouped by link number. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    if (links.stream().allMatch(PeerLink::awaited)) {
+    if (links.stream()
+        .allMatch(link -> link.awaited() || (link.dropsLargePackets() && link.number() == 0))) {
       lines.add("No redundant links. Connected members: " + String.join(", ", members));
     }
     if (!links.isEmpty()) {
@@ -42,7 +43,14 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
     if (link.awaited()) {
       return "not connected since " + since(link) + ": " + link.obstacle();
     }
-    return link.up() ? "up" : "DOWN since " + since(link);
+    String state = link.up() ? "up" : "DOWN since " + since(link);
+    return link.dropsLargePackets() ? state + "; " + mtuAdvice(link) : state;
+  }
+
+  /** Describes an MTU black hole and its remedy. */
+  public static String mtuAdvice(PeerLink link) {
+    return ("the path drops packets above %1$s bytes; repair it, or lower the MTU of this node's interface to %1$s")
+        .formatted(link.pathMtu());
   }
 
   private static String since(PeerLink link) {
@@ -60,7 +68,8 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
           .put("address", link.address())
           .put("up", link.up())
           .put("since", since(link))
-          .put("obstacle", link.obstacle());
+          .put("obstacle", link.obstacle())
+          .put("pathMtu", link.dropsLargePackets() ? Integer.valueOf(link.pathMtu()) : null);
     }
     return array;
   }
@@ -75,7 +84,8 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
           .set("address", link.address())
           .set("up", Boolean.toString(link.up()))
           .set("since", since(link))
-          .set("obstacle", link.obstacle());
+          .set("obstacle", link.obstacle())
+          .set("path-mtu", link.dropsLargePackets() ? Integer.toString(link.pathMtu()) : null);
     }
     return xml;
   }

@@ -142,6 +142,11 @@ public record StatusText(
       if (link.node().equals(PeerLink.WITNESS) && link.up()) {
         out.item("Witness", link.address() + " " + new VotingText(state).witness());
       }
+      if (link.dropsLargePackets()) {
+        out.item(
+            "Path MTU",
+            "link " + link.number() + " to " + peer + ": " + LinkStatus.mtuAdvice(link));
+      }
       if (link.down()) {
         down.add("link " + link.number() + " to " + peer);
       }

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one network link to another member. Links are reported for members that are
- * disconnected or have several links.
+ * disconnected, have several links, or are behind a path that drops large packets.
  *
  * @param node the other member
  * @param number the zero-based index of the address, in configured order
@@ -12,9 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param up whether traffic from the member is received on this link
  * @param sinceMs when the link entered this state, in ms since the Unix epoch
  * @param obstacle why the member is not connected at all; null if it is connected
+ * @param pathMtu the largest IP packet that reaches the member, in bytes, if larger ones are
+ *     silently dropped; otherwise 0
  */
 public record PeerLink(
-    String node, int number, String address, boolean up, long sinceMs, @Nullable String obstacle) {
+    String node,
+    int number,
+    String address,
+    boolean up,
+    long sinceMs,
+    @Nullable String obstacle,
+    int pathMtu) {
 
   /** The name used for the witness, which is not a member. */
   public static final String WITNESS = "witness";
@@ -25,6 +33,27 @@ public record PeerLink(
   /** Creates a link to a connected member. */
   public PeerLink(String node, int number, String address, boolean up, long sinceMs) {
     this(node, number, address, up, sinceMs, null);
+  }
+
+  /** Creates a link that drops no large packets. */
+  public PeerLink(
+      String node,
+      int number,
+      String address,
+      boolean up,
+      long sinceMs,
+      @Nullable String obstacle) {
+    this(node, number, address, up, sinceMs, obstacle, 0);
+  }
+
+  /** Returns a copy with another path MTU. */
+  public PeerLink withPathMtu(int bytes) {
+    return new PeerLink(node, number, address, up, sinceMs, obstacle, bytes);
+  }
+
+  /** Returns whether the path is an MTU black hole. */
+  public boolean dropsLargePackets() {
+    return pathMtu > 0;
   }
 
   /** Returns a copy that marks the member as disconnected for the given reason. */

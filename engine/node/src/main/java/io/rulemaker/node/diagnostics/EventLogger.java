@@ -1,5 +1,6 @@
 package io.rulemaker.node.diagnostics;
 
+import io.rulemaker.admin.status.LinkStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
@@ -29,6 +30,14 @@ public final class EventLogger {
               .filter(other -> other.node().equals(link.node()) && other.number() == link.number())
               .findFirst();
       boolean wasUp = last.map(other -> !other.down()).orElse(true);
+      if (link.dropsLargePackets() && link.pathMtu() != last.map(PeerLink::pathMtu).orElse(0)) {
+        LOG.warn(
+            "Link {} to {} ({}): {}",
+            link.number(),
+            link.node(),
+            link.address(),
+            LinkStatus.mtuAdvice(link));
+      }
       if (link.awaited()) {
         if (!link.obstacle().equals(last.map(PeerLink::obstacle).orElse(null))) {
           LOG.warn(

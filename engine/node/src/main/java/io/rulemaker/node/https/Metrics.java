@@ -380,5 +380,11 @@ public final class Metrics {
       String number = Integer.toString(link.number());
       up.flag(link.up(), "node", link.node(), "link", number, "address", link.address());
     }
+    Metric mtu = gauge("link_path_mtu_bytes", "The path MTU of a link that drops larger packets.");
+    for (PeerLink link : state.links()) {
+      if (link.dropsLargePackets()) {
+        mtu.value(link.pathMtu(), "node", link.node(), "link", Integer.toString(link.number()));
+      }
+    }
   }
 }
