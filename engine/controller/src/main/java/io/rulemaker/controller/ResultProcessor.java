@@ -254,7 +254,7 @@ final class ResultProcessor {
   private void recordFencing(GraphAction action, Step step) {
     if ("on".equals(action.meta().get("stonith_action"))) {
       String node = action.node();
-      cib.setAttribute(node, WorkingCib.UNFENCED, Long.toString(step.nowSeconds()));
+      cib.markUnfenced(node, step.nowSeconds());
       cib.setAttribute(node, "#digests-all", action.meta().get("digests_all"));
       cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
       return;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  static final String UNFENCED = "#node-unfenced";
+  private static final String UNFENCED = "#node-unfenced";
   private static final String UNVERIFIED = "unverified";
 
   private record SavedHistory(String node, OperationHistory history) {}
@@ -201,6 +201,10 @@ final class WorkingCib {
 
   private boolean isQuorate() {
     return Booleans.isTrue(cib.get("have-quorum"));
+  }
+
+  void markUnfenced(String node, long nowSeconds) {
+    setAttribute(node, UNFENCED, isQuorate() ? Long.toString(nowSeconds) : UNVERIFIED);
   }
 
   /**

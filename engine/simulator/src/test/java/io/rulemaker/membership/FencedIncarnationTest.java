@@ -199,6 +199,21 @@ class FencedIncarnationTest {
   }
 
   @Test
+  void unfencingWithoutQuorumIsRepeatedWithQuorum() {
+    cluster.machine("c").powerOff();
+    isolateTarget();
+    cluster.machine("c").start();
+    cluster.run(60_000);
+    assertTrue(cluster.virtual.actualState().canWrite("c"), "c unfences itself in order to probe");
+    cluster.machine("a").answer(new Command.FenceNow("c", "off", null));
+
+    fenceWithoutRecord();
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @Test
   void activeNodeRegainsItsStorageOnlyAfterItsResourcesHaveStopped() {
     fenceWithoutRecord();
     assertFalse(cluster.virtual.actualState().canWrite("c"));
