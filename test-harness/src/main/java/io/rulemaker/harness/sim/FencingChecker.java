@@ -121,7 +121,7 @@ final class FencingChecker implements Watcher {
         reply -> {
           if (reply instanceof Reply.State state
               && state.term() == fencing.action().term()
-              && reportsSuccess(state, node)) {
+              && reportsSuccess(state, node, byWatchdog)) {
             if (byWatchdog && lostQuorum) {
               throw new InvariantViolation(
                   "the watchdog fencing of %s succeeded although the leader had lost quorum"
@@ -138,10 +138,11 @@ final class FencingChecker implements Watcher {
     cluster.time().after(PUBLICATION_MS, () -> fencing.leader().ask(new Command.Query(), check));
   }
 
-  private static boolean reportsSuccess(Reply.State state, String node) {
+  private static boolean reportsSuccess(Reply.State state, String node, boolean byWatchdog) {
     return state.fencings().stream()
         .filter(each -> each.target().equals(node))
         .reduce((earlier, later) -> later)
+        .filter(last -> (last.watchdogWait() != null) == byWatchdog)
         .filter(
             last ->
                 last.outcome().equals("done") && !last.detail().contains("repeats it if necessary"))

@@ -502,7 +502,10 @@ final class SimulatedOperator {
   private SimulatedMachine pickNode() {
     List<SimulatedMachine> serving =
         cluster.all().stream()
-            .filter(machine -> machine.serves() && (machine.votes() || denials < MAX_DENIALS))
+            .filter(
+                machine ->
+                    machine.serves()
+                        && (machine.votes() || (repair == null && denials < MAX_DENIALS)))
             .toList();
     return serving.isEmpty() ? null : random.pick(serving);
   }
