@@ -151,6 +151,29 @@ class FencedIncarnationTest {
     assertTrue(cluster.virtual.actualState().canWrite("c"));
   }
 
+  /** The result is still unprocessed when the next term begins, before its first decision. */
+  @Test
+  void memberRegainsItsStorageAfterAFencingThatEndedDuringADecision() {
+    cluster.fencingWorks(false);
+    isolateTarget();
+    cluster.fencingWorks(true);
+    cluster.fencingMs = 1_000;
+    cluster.virtual.setDecisionDuration(6_000);
+    cluster.machine("a").ask(new Command.FenceNow("c", "off", null));
+    cluster
+        .machine("a")
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "standby", "on")));
+    cluster.run(2_000);
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+
+    cluster.virtual.setDecisionDuration(0);
+    cluster.heal();
+    cluster.run(60_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
   private void reconnectDuringFencing(String target, List<String> others) {
     cluster.fencingWorks(false);
     cluster.partition(List.of(target), others);

@@ -96,11 +96,11 @@ final class FencingHandler {
     if (!event.result().byWatchdog()) { // An inherited wait proves nothing.
       fencings.history().recordUnaccepted(event);
     }
-    // A follower that has lost its storage must be unfenced again.
+    // The target must be unfenced again, even if it joins this leader only later.
     String target = event.request().target();
     return event.confirmsTargetDown()
-            && term.followers().has(target)
-            && Boolean.TRUE.equals(control.usesStorageFencing())
+            && (term.followers().has(target) || registry.recordOf(target).mayRun())
+            && control.mayUnfence()
         ? List.of(new Event.AttributeChanged(target, "#node-unfenced", null))
         : List.of();
   }
@@ -110,9 +110,7 @@ final class FencingHandler {
       return true;
     }
     String target = event.request().target();
-    if (Boolean.TRUE.equals(control.usesStorageFencing())
-        || view.executors().contains(target)
-        || event.result().byWatchdog()) {
+    if (control.mayUnfence() || view.executors().contains(target) || event.result().byWatchdog()) {
       return false;
     }
     if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target)) {

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.config;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.rules.Phase;
@@ -30,7 +31,8 @@ public final class OptionsReader {
   void read() {
     ClusterProperties.merge(cluster, texts);
     cluster.configure(
-        new Options(Collections.unmodifiableMap(texts), this::problem), unfencingInUse());
+        new Options(Collections.unmodifiableMap(texts), this::problem),
+        isUnfencingInUse(cluster.document));
     readQuorumPolicy();
   }
 
@@ -74,9 +76,9 @@ public final class OptionsReader {
    * Returns whether a resource or the resource defaults set {@code requires} or {@code provides} to
    * {@code unfencing}. Rules on the attribute sets are not evaluated (CF-28).
    */
-  private boolean unfencingInUse() {
-    Element resources = cluster.document.configuration("resources");
-    Element defaults = cluster.document.section("rsc_defaults");
+  public static boolean isUnfencingInUse(CibDocument document) {
+    Element resources = document.configuration("resources");
+    Element defaults = document.section("rsc_defaults");
     return (resources != null && mentionsUnfencing(resources, true))
         || (defaults != null && mentionsUnfencing(defaults, false));
   }

@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.control;
 
 import static java.util.Objects.requireNonNull;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
@@ -26,6 +27,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.config.OptionsReader;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -145,6 +147,12 @@ public final class LeaderController {
   public @Nullable Boolean usesStorageFencing() {
     TransitionPlan last = controller.decision();
     return last == null ? null : fences() && last.unfencingInUse();
+  }
+
+  /** Returns whether a fenced node can return without a reboot, also before the first decision. */
+  public boolean mayUnfence() {
+    Boolean known = usesStorageFencing();
+    return known != null ? known : OptionsReader.isUnfencingInUse(new CibDocument(cib()));
   }
 
   /** Returns whether the last decision knew the named node as an executor or a guest node. */

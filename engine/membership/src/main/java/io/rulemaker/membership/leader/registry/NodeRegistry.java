@@ -143,13 +143,10 @@ public final class NodeRegistry {
             node ->
                 !view.isMember(node)
                     && guard.contact(node) == null
-                    && !(recordOf(node).fenced() && (mayUnfence() || control.isRemote(node))));
+                    && !(recordOf(node).fenced()
+                        && (control.mayUnfence() || control.isRemote(node))));
     forgetUnprovableStates();
     return new NodeRecords(records);
-  }
-
-  private boolean mayUnfence() {
-    return !Boolean.FALSE.equals(control.usesStorageFencing());
   }
 
   /**
@@ -177,7 +174,7 @@ public final class NodeRegistry {
 
   /** Returns whether no future leader can unfence an incarnation that this leader has fenced. */
   public boolean areFencingsRecorded() {
-    return !mayUnfence()
+    return !control.mayUnfence()
         || fenced.stream()
             .filter(node -> recordOf(node).fenced())
             .allMatch(node -> committed.recordsOf(node).allMatch(NodeRecord::fenced));
