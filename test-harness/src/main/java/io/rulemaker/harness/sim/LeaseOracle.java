@@ -13,8 +13,11 @@ import java.util.Set;
 
 /** Determines from the messages that a leader has received which voters still support it. */
 final class LeaseOracle {
-  /** Until when each voter supports a leader, on the leader's clock, in ms; by leader and voter. */
-  private final Map<List<String>, Long> supportUntilMs = new HashMap<>();
+  /**
+   * When each member last supported a leader, or when the vote of a witness ends. In ms on the
+   * leader's clock, by leader and voter.
+   */
+  private final Map<List<String>, Long> supportedMs = new HashMap<>();
 
   /** The followers in the last heartbeat of each leader. */
   private final Map<SimulatedService, List<SimulatedService>> followers = new HashMap<>();
@@ -46,21 +49,21 @@ final class LeaseOracle {
     if (input instanceof MemberInput.MessageReceived received) {
       if (received.message() instanceof MemberMessage.HeartbeatResponse response
           && !response.recovering()) {
-        extend(leader, received.sender(), response.sentMs() + leaseMs);
+        extend(leader, received.sender(), response.sentMs());
       } else if (received.message() instanceof MemberMessage.FetchResponse state
           && !state.vote().recovering()) {
-        extend(leader, received.sender(), leader.machine().nowMs() + leaseMs);
+        extend(leader, received.sender(), leader.machine().nowMs());
       }
     } else if (input instanceof MemberInput.ViewChanged change && RunQueries.claimsQuorum(leader)) {
       if (followers.getOrDefault(leader, List.of()).stream()
           .anyMatch(each -> isActive(each) && !change.view().members().contains(each.node()))) {
         // The leader's own link may have failed, so earlier responses prove nothing.
-        supportUntilMs
+        supportedMs
             .entrySet()
             .removeIf(
                 each ->
                     each.getKey().get(0).equals(leader.node())
-                        && each.getValue() != leader.machine().nowMs() + leaseMs);
+                        && each.getValue() != leader.machine().nowMs());
         followers.remove(leader);
       }
     } else if (input instanceof MemberInput.WitnessResponded witness
@@ -79,13 +82,15 @@ final class LeaseOracle {
         && follower.machine().cluster().actualState().canWrite(follower.node());
   }
 
-  private void extend(SimulatedService leader, String voter, long untilMs) {
-    supportUntilMs.merge(List.of(leader.node(), voter), untilMs, Math::max);
+  private void extend(SimulatedService leader, String voter, long ms) {
+    supportedMs.merge(List.of(leader.node(), voter), ms, Math::max);
   }
 
+  /** A committed change of the lease applies to earlier responses too, but not to the witness. */
   boolean supports(String voter, SimulatedService leader) {
+    long leaseMs = voter.startsWith(QuorumOracle.WITNESS) ? 0 : leader.lossDetection().leaseMs();
     return voter.equals(leader.node())
         || leader.machine().nowMs()
-            <= supportUntilMs.getOrDefault(List.of(leader.node(), voter), 0L);
+            <= supportedMs.getOrDefault(List.of(leader.node(), voter), 0L) + leaseMs;
   }
 }

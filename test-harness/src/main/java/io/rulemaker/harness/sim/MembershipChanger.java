@@ -248,7 +248,10 @@ final class MembershipChanger {
             unanswered.removeIf(each -> !each.service().alive() || each.sentMs() < oldestMs);
             // A delayed removal would also remove a member that has been added again.
             boolean mayRepeat = command instanceof Command.RemoveMember && !unanswered.isEmpty();
-            if (isDone(command, reply) && !mayRepeat && pending.remove(what)) {
+            // With two_node, a member that is fenced from the storage can have an outdated list.
+            boolean mayBeStale =
+                reply instanceof Reply.Refused && !cluster.actualState().canWrite(asked.name());
+            if (isDone(command, reply) && !mayRepeat && !mayBeStale && pending.remove(what)) {
               changes++;
               then.run();
             }

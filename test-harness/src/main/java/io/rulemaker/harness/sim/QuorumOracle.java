@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a leader can have quorum, following votequorum(5). Counts the votes from the
@@ -34,7 +35,7 @@ record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
                 supports.test(voter)
                     && (!voter.startsWith(WITNESS)
                         || cluster.witness().isHeldBy(voter, leader.node())));
-    return cluster.machines().stream()
+    return Stream.concat(Stream.of(leader.machine()), cluster.machines().stream())
             .filter(machine -> leader.sees(machine.name()))
             .map(machine -> machine.disk().durable())
             .anyMatch(oracle::hasQuorum)
