@@ -9,6 +9,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the log of a service on its own thread, so that a blocked log cannot stop heartbeats or
- * the watchdog feed. Lines that do not fit into the queue are dropped, and counted in a later line.
+ * the watchdog feed. Lines that do not fit into the queue or cannot be written are dropped, and
+ * counted in a later line.
  */
 public final class ServiceLog extends AsyncAppender {
   private static final int QUEUE_SIZE = 8_192;
@@ -32,6 +34,43 @@ public final class ServiceLog extends AsyncAppender {
   private static final AtomicLong UNWRITTEN = new AtomicLong();
 
   private final AtomicLong dropped = new AtomicLong();
+
+  /** Hides write errors from Logback, which would stop the appender permanently. */
+  private static final class StandardError extends FileOutputStream {
+    private boolean failed;
+    private String reason;
+    private long lost;
+
+    StandardError() {
+      super(FileDescriptor.err);
+    }
+
+    @Override
+    public void write(byte[] line) {
+      try {
+        if (failed) {
+          write('\n'); // The failed write may have left an incomplete line.
+        }
+        super.write(line);
+        failed = false;
+      } catch (IOException e) {
+        failed = true;
+        reason = e.getMessage();
+      }
+    }
+
+    /** Counts a line whose write has just failed, or else reports the earlier failures. */
+    void account(ILoggingEvent event) {
+      if (failed) {
+        boolean isReport = event.getLoggerName().equals(ServiceLog.class.getName());
+        lost += isReport ? (Long) event.getArgumentArray()[0] : 1;
+      } else if (lost > 0) {
+        LoggerFactory.getLogger(ServiceLog.class)
+            .error("Dropped {} log lines because the log could not be written: {}", lost, reason);
+        lost = 0;
+      }
+    }
+  }
 
   private ServiceLog() {}
 
@@ -52,9 +91,10 @@ public final class ServiceLog extends AsyncAppender {
   }
 
   private static ServiceLog wrap(Appender<ILoggingEvent> target) {
+    StandardError output = new StandardError();
     if (target instanceof ConsoleAppender<?> console) {
       // A blocked write must not hold the lock of System.err, which the process needs to exit.
-      console.setOutputStream(new FileOutputStream(FileDescriptor.err));
+      console.setOutputStream(output);
     }
     ServiceLog log = new ServiceLog();
     log.setContext(target.getContext());
@@ -67,6 +107,7 @@ public final class ServiceLog extends AsyncAppender {
           @Override
           protected void append(ILoggingEvent event) {
             target.doAppend(event);
+            output.account(event);
             log.reportDropped();
             UNWRITTEN.decrementAndGet();
           }
