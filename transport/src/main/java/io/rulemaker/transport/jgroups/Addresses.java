@@ -60,7 +60,7 @@ public final class Addresses {
   }
 
   /** Resolves the addresses of this node, and checks that the members could connect to them. */
-  static List<InetSocketAddress> own(
+  public static List<InetSocketAddress> own(
       String node, List<String> texts, Map<String, List<String>> members) throws LinkException {
     List<InetSocketAddress> own = parse("address of this node", texts);
     for (Map.Entry<String, List<String>> peer : members.entrySet()) {

@@ -4,11 +4,15 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.common.HostPort;
 import io.rulemaker.membership.Command.MemberAddress;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Parses the member addresses in arguments such as {@code s1=IP} and {@code s1=IP:PORT}. */
@@ -63,6 +67,32 @@ final class AddressArgumentParser {
     } catch (IllegalArgumentException e) {
       throw INVALID_ARGUMENT.exception(
           e, "Invalid address '%s': expected HOST:PORT or [IPv6]:PORT.", text);
+    }
+  }
+
+  /** Returns why this host cannot listen on the host of an address; empty if it can. */
+  static Optional<String> whyNotLocal(String address) {
+    String name = parse(address).host();
+    try (Socket socket = new Socket()) {
+      socket.bind(new InetSocketAddress(InetAddress.getByName(name), 0));
+      return Optional.empty();
+    } catch (UnknownHostException e) {
+      return Optional.of("'" + name + "' cannot be resolved");
+    } catch (IOException e) {
+      return Optional.of("'" + name + "' is not an address of this host");
+    }
+  }
+
+  /** Fails unless all addresses belong to this host. The remedy is a sentence without a period. */
+  static void requireLocal(String node, List<String> addresses, String remedy) {
+    for (String address : addresses) {
+      Optional<String> problem = whyNotLocal(address);
+      if (problem.isPresent()) {
+        throw INVALID_ARGUMENT.exception(
+            "Cannot set up this host as '%s': %s. %s. If the host gets the address later, use"
+                + " --force.",
+            node, problem.get(), remedy);
+      }
     }
   }
 

@@ -1,12 +1,19 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.config.NodeConfigReader;
+import io.rulemaker.transport.jgroups.Addresses;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +72,11 @@ public final class InitCommand implements Callable<Integer> {
               + " witness run'.")
   private String witness;
 
+  @Option(
+      names = "--force",
+      description = "Create the cluster even if this host cannot use its addresses yet.")
+  private boolean force;
+
   @Mixin private BrokerOptions brokers;
   @Mixin private OptionChecks checks;
 
@@ -73,6 +85,7 @@ public final class InitCommand implements Callable<Integer> {
     output.rejectXml();
     boolean kafka = brokers.bus() instanceof Bus.Kafka;
     checks.onlyIf(kafka, "with --bootstrap", "--replication", "--bus-property");
+    checks.onlyIf(!kafka, "without --bootstrap", "--force");
     int port = kafka ? 0 : AddressArgumentParser.PORT;
     Map<String, String> sorted = new TreeMap<>();
     members.forEach(
@@ -122,15 +135,31 @@ public final class InitCommand implements Callable<Integer> {
     return List.of();
   }
 
+  private static void requireUsableAddresses(NodeConfig config) {
+    AddressArgumentParser.requireLocal(
+        config.node(), config.addresses(), "Correct the address, or specify another --node");
+    try {
+      Addresses.own(config.node(), config.addresses(), config.members());
+    } catch (LinkException e) {
+      throw INVALID_ARGUMENT.exception(
+          e, "Cannot create the cluster: %s. Use --force to create it anyway.", e.getMessage());
+    }
+  }
+
   private void write(String self, Map<String, String> sorted) throws CommandFailure {
+    if (Files.exists(cluster.file())) {
+      throw ClusterFiles.exists(cluster.file());
+    }
+    String yaml = ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus());
+    NodeConfig config = NodeConfigReader.parse(cluster.file(), yaml);
+    if (!force && config.bus() instanceof Bus.JGroups) {
+      requireUsableAddresses(config);
+    }
     Map<String, String> options = new LinkedHashMap<>();
     if (witness != null) {
       options.put("witness", ClusterWitnessCommand.lookUp(witness, sorted.size()).toString());
     }
-    ClusterFiles.write(
-        cluster.file(),
-        ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus()),
-        brokers.containSecrets());
+    ClusterFiles.write(cluster.file(), yaml, brokers.containSecrets());
     cluster.begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
   }
 }

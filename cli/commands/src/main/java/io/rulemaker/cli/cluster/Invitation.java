@@ -23,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +50,7 @@ final class Invitation implements AutoCloseable {
    *
    * @param node its node name
    * @param role its role, as in {@code node.yaml}
-   * @param addresses its addresses if it is a member being added to a running cluster; otherwise
-   *     empty
+   * @param addresses its addresses if it is a member; otherwise empty
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Guest(String node, String role, List<String> addresses) {
@@ -93,10 +93,16 @@ final class Invitation implements AutoCloseable {
    * The protocol version, sent as the first byte of a request. The rejection format is the same in
    * all versions.
    */
-  static final FormatVersion FORMAT = new FormatVersion("join request", 1);
+  static final FormatVersion FORMAT = new FormatVersion("join request", 2);
 
   /** The name of the inviting host's node.yaml in {@link Welcome#files}. */
   static final String NODE_YAML = "node.yaml";
+
+  /** The name of the cluster's random ID in {@link Welcome#files}. */
+  static final String CLUSTER_ID = "cluster-id";
+
+  /** The name of the known and invited nodes, one per line, in {@link Welcome#files}. */
+  static final String NODES = "nodes";
 
   static final ObjectMapper JSON = new ObjectMapper();
 
@@ -106,7 +112,7 @@ final class Invitation implements AutoCloseable {
   private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   /** The length of a P-256 public key in X.509 format. */
-  private static final int PUBLIC_KEY_BYTES = 91;
+  static final int PUBLIC_KEY_BYTES = 91;
 
   private final ServerCertificate certificate;
   private final SSLContext context;
@@ -195,12 +201,15 @@ final class Invitation implements AutoCloseable {
       LOG.debug("Join connection from {} failed: {}", raw.getInetAddress(), e.getMessage());
       return;
     }
-    if (welcome.guest() != null) {
+    if (welcome.files().containsKey(KeyFiles.LIST)) {
       joined.add(welcome.guest());
     }
   }
 
-  /** Reads a join request, and enrolls the host if its code is valid. */
+  /**
+   * Reads a join request, and enrolls the host if its code is valid. A key of zeros requests a
+   * preview, which keeps the code valid and omits node.yaml, because that may contain passwords.
+   */
   Welcome respond(InputStream request) throws IOException {
     try {
       FORMAT.check(request.read());
@@ -209,14 +218,18 @@ final class Invitation implements AutoCloseable {
     }
     byte[] secret = request.readNBytes(JoinCode.SECRET_BYTES);
     byte[] publicKey = request.readNBytes(PUBLIC_KEY_BYTES);
-    Offer offer = redeem(secret);
-    return offer == null ? REJECTION : welcome(offer, publicKey);
-  }
-
-  private Welcome welcome(Offer offer, byte[] publicKey) {
+    boolean preview = Arrays.equals(publicKey, new byte[PUBLIC_KEY_BYTES]);
+    Offer offer = find(secret, /* redeem= */ !preview);
+    if (offer == null) {
+      return REJECTION;
+    }
     Map<String, byte[]> files = new HashMap<>(offer.files());
     try {
-      files.put(KeyFiles.LIST, Bytes.utf8(enrollment.enroll(offer.guest(), publicKey).text()));
+      if (preview) {
+        files.remove(NODE_YAML);
+      } else {
+        files.put(KeyFiles.LIST, Bytes.utf8(enrollment.enroll(offer.guest(), publicKey).text()));
+      }
     } catch (AdminException e) {
       return rejection(e.getMessage());
     }
@@ -227,13 +240,10 @@ final class Invitation implements AutoCloseable {
     return new Welcome(null, 0, 0, Map.of(), reason);
   }
 
-  /**
-   * Redeems the code that matches a secret, so that the code cannot be reused. Returns its offer,
-   * or null if no code matches.
-   */
-  private synchronized Offer redeem(byte[] secret) {
+  /** Returns the offer for a secret, or null if no code matches. A redeemed code is invalid. */
+  private synchronized Offer find(byte[] secret, boolean redeem) {
     Optional<JoinCode> code = codes.keySet().stream().filter(it -> it.admits(secret)).findFirst();
-    return code.map(codes::remove).orElse(null);
+    return code.map(redeem ? codes::remove : codes::get).orElse(null);
   }
 
   @Override

@@ -27,11 +27,11 @@ import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
+import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.KeyList;
 import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -39,6 +39,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -134,7 +136,7 @@ public final class InviteCommand implements Callable<Integer> {
       HostProgram.startService(output);
     }
     addMembers(config, members, guests);
-    invite(config, guests, validityMs);
+    invite(config, members, guests, validityMs);
     return ExitCodes.OK;
   }
 
@@ -183,7 +185,7 @@ public final class InviteCommand implements Callable<Integer> {
                 + " links'.",
             name, known);
       }
-      return new Invitation.Guest(name, NodeRole.MEMBER_NAME, List.of());
+      return new Invitation.Guest(name, NodeRole.MEMBER_NAME, known);
     }
     if (typed.isEmpty() && members.names(Members.State.NEW).contains(name)) {
       return new Invitation.Guest(name, NodeRole.MEMBER_NAME, members.all().get(name).addresses());
@@ -236,8 +238,12 @@ public final class InviteCommand implements Callable<Integer> {
    * Prints a join command for each host, and waits until all hosts have joined. In JSON format, the
    * result is printed before the wait begins.
    */
-  private void invite(NodeConfig config, List<Invitation.Guest> guests, long validityMs) {
+  private void invite(
+      NodeConfig config, Members members, List<Invitation.Guest> guests, long validityMs) {
     HostKeys keys = new HostKeys(config);
+    Set<String> names = new TreeSet<>(keys.list().entries().keySet());
+    names.addAll(members.names());
+    guests.forEach(guest -> names.add(guest.node()));
     HostPort address = listen == null ? new HostPort(host(config), PORT) : HostPort.parse(listen);
     try (Invitation invitation =
         new Invitation(
@@ -246,7 +252,13 @@ public final class InviteCommand implements Callable<Integer> {
       HostPort bound = new HostPort(address.host(), invitation.port());
       ObjectNode json = Invitation.JSON.createObjectNode().put("cluster", config.cluster());
       for (Invitation.Guest guest : guests) {
-        JoinCode code = invitation.invite(guest, files(config, guest));
+        JoinCode code =
+            invitation.invite(
+                guest,
+                Map.of(
+                    Invitation.NODE_YAML, Bytes.utf8(nodeYaml(config, members, guest)),
+                    Invitation.CLUSTER_ID, Bytes.utf8(keys.own().cluster()),
+                    Invitation.NODES, Bytes.utf8(String.join("\n", names))));
         String join = "rulemaker cluster join " + bound + " " + code + (now ? " --now" : "");
         json.withArray("invitations").addObject().put("node", guest.node()).put("command", join);
         output.progress("On " + guest.node() + ":  " + join);
@@ -289,15 +301,18 @@ public final class InviteCommand implements Callable<Integer> {
     return keys.enroll(key, guest.role().equals(NodeRole.EXECUTOR_NAME));
   }
 
-  /** Returns the files that a host needs to join this cluster. */
-  private Map<String, byte[]> files(NodeConfig config, Invitation.Guest guest) throws IOException {
+  /** Returns the node.yaml from which a host derives its own. */
+  private String nodeYaml(NodeConfig config, Members members, Invitation.Guest guest)
+      throws IOException {
     String yaml = Files.readString(cluster.file());
-    boolean isNew = !guest.addresses().isEmpty() || !config.members().containsKey(guest.node());
+    boolean isNew =
+        !members.names(Members.State.MEMBER).contains(guest.node())
+            || !config.members().containsKey(guest.node());
     if (isNew && guest.role().equals(NodeRole.MEMBER_NAME)) {
       Map<String, List<String>> others = new HashMap<>(config.members());
       others.remove(guest.node()); // The joining host is not a member yet.
       yaml = MembersFile.updated(yaml, others, false);
     }
-    return Map.of(Invitation.NODE_YAML, yaml.getBytes(StandardCharsets.UTF_8));
+    return yaml;
   }
 }

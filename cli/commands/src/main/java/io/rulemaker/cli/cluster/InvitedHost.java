@@ -35,6 +35,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
    * Sends a join code and this host's public key to the host that issued the code.
    *
    * @param host {@code HOST:PORT}, as printed by 'cluster invite'
+   * @param key null to preview the invitation without redeeming the code
    * @throws AdminException if that host is unreachable, presents a different certificate, or
    *     rejects the code
    */
@@ -60,7 +61,8 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
 
   static byte[] request(JoinCode code, PublicKey key) {
     byte[] version = {(byte) Invitation.FORMAT.number()};
-    return concat(version, code.secret(), key.getEncoded());
+    byte[] encoded = key == null ? new byte[Invitation.PUBLIC_KEY_BYTES] : key.getEncoded();
+    return concat(version, code.secret(), encoded);
   }
 
   static Invitation.Welcome parse(byte[] response) throws IOException {

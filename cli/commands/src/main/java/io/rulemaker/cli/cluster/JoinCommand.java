@@ -1,5 +1,6 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
@@ -20,14 +21,12 @@ import io.rulemaker.transport.identity.KeyList;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -84,6 +83,13 @@ public final class JoinCommand implements Callable<Integer> {
       description = "Enable and start the node service with systemd after joining.")
   private boolean now;
 
+  @Option(
+      names = "--force",
+      description =
+          "Join even if this host lacks the invited node's addresses, or has the host name of"
+              + " another node.")
+  private boolean force;
+
   @Override
   public Integer call() throws CommandFailure {
     output.rejectXml();
@@ -99,9 +105,21 @@ public final class JoinCommand implements Callable<Integer> {
     if (now) {
       HostProgram.requireService(cluster);
     }
+    JoinCode parsed = JoinCode.parse(code == null ? firstLine() : code);
+    Invitation.Welcome preview = InvitedHost.ask(host, parsed, null).welcome();
+    if (existing != null) {
+      if (!existing.node().equals(preview.guest().node())
+          || !known.cluster().equals(Optional.of(preview.text(Invitation.CLUSTER_ID)))) {
+        throw ALREADY_EXISTS.exception(
+            "This host is already set up as '%s', but the code is for another node or cluster."
+                + " Use the code for '%1$s', or run 'rulemaker cluster destroy' first.",
+            existing.node());
+      }
+    } else if (!force) {
+      requireInvitedHost(preview);
+    }
     KeyPair pair = Certificates.newKeyPair();
-    InvitedHost invited =
-        InvitedHost.ask(host, JoinCode.parse(code == null ? firstLine() : code), pair.getPublic());
+    InvitedHost invited = InvitedHost.ask(host, parsed, pair.getPublic());
     Invitation.Guest guest = invited.welcome().guest();
     KeyList enrolled = keyList(invited.welcome());
     warnIfClocksDiffer(invited.welcome());
@@ -110,13 +128,34 @@ public final class JoinCommand implements Callable<Integer> {
     }
     if (existing == null) {
       create(invited, pair, enrolled);
-    } else if (existing.node().equals(guest.node()) && known.cluster().equals(enrolled.cluster())) {
-      new HostKeys(existing).create(pair, enrolled);
     } else {
-      throw ClusterFiles.exists(cluster.file()); // The code is for another node or cluster.
+      new HostKeys(existing).create(pair, enrolled);
     }
     finish(guest.role());
     return ExitCodes.OK;
+  }
+
+  /** Fails if the code is evidently meant for another host. */
+  private void requireInvitedHost(Invitation.Welcome preview) {
+    Invitation.Guest guest = preview.guest();
+    String hostName = ClusterCommand.hostName();
+    if (!guest.addresses().isEmpty()) {
+      AddressArgumentParser.requireLocal(
+          guest.node(),
+          guest.addresses(),
+          "Run the line that 'cluster invite' printed for this host; the code remains valid. If the"
+              + " address is wrong, correct it on the inviting host, with 'rulemaker cluster links'"
+              + " or in node.yaml, and invite again");
+    } else if (!hostName.equals(guest.node())
+        && preview.text(Invitation.NODES).lines().anyMatch(hostName::equals)) {
+      throw INVALID_ARGUMENT.exception(
+          "The code is for '%s', but this host has the name of the node '%s'. Run the line that"
+              + " 'cluster invite' printed for this host, or use --force; the code remains valid.",
+          guest.node(), hostName);
+    }
+    if (addresses != null && guest.role().equals(NodeRole.EXECUTOR_NAME)) {
+      AddressArgumentParser.requireLocal(guest.node(), addresses, "Correct --address");
+    }
   }
 
   private KeyList keyList(Invitation.Welcome welcome) {
@@ -215,17 +254,8 @@ public final class JoinCommand implements Callable<Integer> {
    */
   private void warnIfNotLocal(List<String> addresses, String remedy) {
     for (String address : addresses) {
-      String name = HostPort.parse(address).host();
-      try {
-        InetAddress resolved = InetAddress.getByName(name);
-        if (!resolved.isAnyLocalAddress() && NetworkInterface.getByInetAddress(resolved) == null) {
-          output.console.error("'" + name + "' is not an address of this host: " + remedy + ".");
-        }
-      } catch (UnknownHostException e) {
-        output.console.error("Cannot resolve '" + name + "': add it to /etc/hosts.");
-      } catch (IOException e) {
-        output.console.error("Cannot check the address '" + name + "': " + e.getMessage());
-      }
+      AddressArgumentParser.whyNotLocal(address)
+          .ifPresent(problem -> output.console.error(problem + ": " + remedy + "."));
     }
   }
 }

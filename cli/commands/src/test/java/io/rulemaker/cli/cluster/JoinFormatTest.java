@@ -55,6 +55,24 @@ class JoinFormatTest {
   }
 
   @Test
+  void previewOmitsNodeYamlAndKeepsCodeValid() throws Exception {
+    InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (Invitation invitation = new Invitation(anyPort, 0, (guest, key) -> KeyList.EMPTY)) {
+      JoinCode code = invitation.invite(GUEST, Map.of(Invitation.NODE_YAML, Bytes.utf8("secret")));
+
+      Invitation.Welcome preview =
+          invitation.respond(new ByteArrayInputStream(InvitedHost.request(code, null)));
+
+      assertEquals(GUEST, preview.guest());
+      assertEquals(Map.of(), preview.files());
+      byte[] request = InvitedHost.request(code, Certificates.newKeyPair().getPublic());
+      assertEquals(
+          "secret",
+          invitation.respond(new ByteArrayInputStream(request)).text(Invitation.NODE_YAML));
+    }
+  }
+
+  @Test
   void rejectsUnknownVersionWithoutRedeemingCode() throws Exception {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (Invitation invitation = new Invitation(anyPort, 0, (guest, key) -> KeyList.EMPTY)) {
@@ -65,7 +83,7 @@ class JoinFormatTest {
 
       Invitation.Welcome rejection = invitation.respond(new ByteArrayInputStream(newer));
       assertNull(rejection.guest());
-      assertTrue(rejection.refused().startsWith("unsupported join request format 2: expected 1"));
+      assertTrue(rejection.refused().startsWith("unsupported join request format 3: expected 2"));
       assertEquals(GUEST, invitation.respond(new ByteArrayInputStream(request)).guest());
     }
   }

@@ -60,7 +60,7 @@ class FirstHourTest extends LiveConnectionTest {
       "cluster",
       "init",
       "demo",
-      "s1=10.0.0.1:7800",
+      "s1=127.0.0.1:7800",
       "--node",
       "s1",
       "--data",

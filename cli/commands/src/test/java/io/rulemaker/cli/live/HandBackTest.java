@@ -26,7 +26,16 @@ class HandBackTest extends LiveConnectionTest {
   void adopted() throws IOException {
     config = "--config=" + directory.resolve("node.yaml");
     String data = "--data=" + directory.resolve("data");
-    ok("cluster", "init", "demo", "n1=10.0.0.1", "n2=10.0.0.2", "--node=n1", data, config);
+    ok(
+        "cluster",
+        "init",
+        "demo",
+        "n1=10.0.0.1",
+        "n2=10.0.0.2",
+        "--node=n1",
+        "--force",
+        data,
+        config);
     pacemakerCib = Files.writeString(directory.resolve("pacemaker.xml"), cluster.text());
   }
 

@@ -30,6 +30,7 @@ class IneffectiveOptionsTest extends LiveConnectionTest {
     "status --simple -A, --show-attrs applies only without --simple",
     "cluster links --dry-run, --dry-run applies only with new addresses",
     INIT + " --bus-property a=b, --bus-property applies only with --bootstrap",
+    INIT + " --bootstrap k:9092 --force, --force applies only without --bootstrap",
     INIT + " --replication 1, --replication applies only with --bootstrap"
   })
   void rejectsOptionThatWouldHaveNoEffect(String command, String error) {
