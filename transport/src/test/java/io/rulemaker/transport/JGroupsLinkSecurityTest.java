@@ -231,7 +231,7 @@ class JGroupsLinkSecurityTest {
     group.startWith(new TestKeys(dir).of("b"), "b");
     a.await(
         0,
-        line -> line.startsWith("LINK b 0: its key belongs to another"),
+        line -> line.startsWith("LINK b 0: authentication failed: its key belongs to another"),
         "the key mismatch of b");
   }
 

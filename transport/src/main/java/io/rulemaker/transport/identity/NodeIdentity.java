@@ -111,13 +111,33 @@ public final class NodeIdentity {
     PublicNodeKey claimed =
         PublicNodeKey.of(chain[0])
             .filter(presented -> presented.cluster().equals(cluster))
-            .orElseThrow(() -> new CertificateException("its key belongs to another cluster"));
+            .orElseThrow(
+                () ->
+                    new CertificateException(
+                        "its key belongs to another cluster. Correct the address, or run 'rulemaker cluster destroy --yes' on the host that is in the wrong cluster and join it again"));
     return find(claimed.node(), claimed.id(), List.of(chain))
         .filter(entry -> entry.key().equals(claimed))
-        .orElseThrow(
-            () ->
-                new CertificateException(
-                    "the key of '" + claimed.node() + "' is not enrolled, or is revoked"));
+        .orElseThrow(() -> new CertificateException(whyUnknown(claimed.node())));
+  }
+
+  /** A node that is up to date sees the keys of its peers renewed or revoked when they expire. */
+  private String whyUnknown(String peer) {
+    boolean expired =
+        list.find(peer)
+            .filter(it -> it.isValid() && it.expires().isBefore(Instant.now()))
+            .isPresent();
+    return expired
+        ? "the keys on this host are outdated. " + newKeyRemedy(node)
+        : "the key of '%s' is outdated, revoked or not enrolled. %s"
+            .formatted(peer, newKeyRemedy(peer));
+  }
+
+  /** Returns the steps that give a node a new key and the current key list. */
+  public static String newKeyRemedy(String node) {
+    return ("Run 'rulemaker cluster invite %1$s' on another member. On %1$s, stop the service, delete"
+            + " node.key (after a snapshot restore, also cib/ in the data directory), and run the"
+            + " printed command")
+        .formatted(node);
   }
 
   /** Returns a usable key of a node. If the key is unknown, applies the renewals first. */

@@ -156,6 +156,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   synchronized void reportLinks() {
     Set<String> seen = Set.copyOf(reported.members());
     awaitedSinceMs.keySet().removeAll(seen);
+    sockets.forgetRejections(seen);
     List<PeerLink> now = new ArrayList<>(detector.links());
     now.removeIf(link -> !seen.contains(link.node()));
     peers.forEach(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -93,20 +94,23 @@ public final class ExecutorChannel extends DirectChannel {
 
   /** Uses one connection until it closes. Returns the minimum time between two attempts, in ms. */
   private long connect(Link link, List<String> theirs) {
-    boolean reached = false;
+    InetSocketAddress reached = null;
     try (Socket socket = sockets.createSocketTo(link.member())) {
       InetSocketAddress address = HostPort.parse(theirs.get(link.number())).resolve();
       socket.bind(new InetSocketAddress(addresses.get(link.number()).getAddress(), 0));
       socket.connect(address, JGroupsStack.CONNECT_TIMEOUT_MS);
-      reached = true;
+      reached = address;
       socket.setSoTimeout(TlsSockets.HANDSHAKE_TIMEOUT_MS);
       List<String> own = addresses.stream().limit(theirs.size()).map(Addresses::text).toList();
       sessions.connect(link.member(), link.number(), socket, own, theirs);
       failures.remove(link);
       return RETRY_MS;
     } catch (IOException | IllegalArgumentException e) {
-      failures.put(link, LinkFailures.text(e));
-      return reached ? HANDSHAKE_RETRY_MS : RETRY_MS;
+      Optional<String> rejection =
+          Optional.ofNullable(reached)
+              .flatMap(address -> sockets.rejection(link.member(), address));
+      failures.put(link, LinkFailures.text(e, rejection));
+      return reached != null ? HANDSHAKE_RETRY_MS : RETRY_MS;
     }
   }
 

@@ -78,8 +78,7 @@ final class GuardedServerSocket extends ServerSocket {
     long last = lastWarningNs.get();
     if (now - last >= WARNING_INTERVAL_NS && lastWarningNs.compareAndSet(last, now)) {
       LOG.warn(
-          "Rejected a connection from '{}': {}. If that host belongs to the cluster, see"
-              + " 'rulemaker cluster keys enroll'",
+          "Rejected a connection from '{}': {}",
           raw.getInetAddress().getHostAddress(),
           cause.getMessage());
     }

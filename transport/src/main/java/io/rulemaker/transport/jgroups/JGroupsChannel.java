@@ -175,9 +175,11 @@ public final class JGroupsChannel extends DirectChannel implements Receiver {
 
   @Override
   String failure(String member, int link) {
-    return link >= resolvedLinks(member)
+    List<InetSocketAddress> theirs = resolved.getOrDefault(member, List.of());
+    return link >= theirs.size()
         ? LinkFailures.UNRESOLVED
-        : failures.text(directory.identity(member), link);
+        : failures.text(
+            directory.identity(member), link, sockets.rejection(member, theirs.get(link)));
   }
 
   private LinkException joinFailure(Exception thrown) {

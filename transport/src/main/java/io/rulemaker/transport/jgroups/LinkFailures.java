@@ -1,5 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.controller.port.PeerLink;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -7,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 import org.apache.camel.util.function.ThrowingRunnable;
@@ -14,9 +16,9 @@ import org.jgroups.Address;
 
 /** Records why the last attempt to reach a member on each link failed, for display to operators. */
 final class LinkFailures {
-  static final String UNRESOLVED = "the host name cannot be resolved";
+  static final String UNRESOLVED = "the host name cannot be resolved; fix DNS or /etc/hosts";
 
-  private final Map<LinkId, String> latest = new ConcurrentHashMap<>();
+  private final Map<LinkId, Exception> latest = new ConcurrentHashMap<>();
 
   private record LinkId(Address member, int link) {}
 
@@ -24,7 +26,7 @@ final class LinkFailures {
     try {
       attempt.run();
     } catch (Exception e) { // JGroups declares the generic Exception.
-      latest.put(new LinkId(member, link), text(e));
+      latest.put(new LinkId(member, link), e);
       throw e;
     }
     if (!latest.isEmpty()) {
@@ -32,27 +34,41 @@ final class LinkFailures {
     }
   }
 
-  String text(Address member, int link) {
-    return latest.getOrDefault(new LinkId(member, link), "connected, but no traffic received");
+  String text(Address member, int link, Optional<String> rejection) {
+    return text(latest.get(new LinkId(member, link)), rejection);
   }
 
-  /** Describes why a connection has failed. */
-  static String text(Exception thrown) {
+  /**
+   * Describes why there is no connection, and the remedy.
+   *
+   * @param thrown the error of the last attempt; null if there was none
+   * @param rejection the result of {@link TlsSockets#rejection}
+   */
+  static String text(Exception thrown, Optional<String> rejection) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException) {
         return UNRESOLVED;
       }
+      if (String.valueOf(cause.getMessage()).contains("Network is unreachable")) {
+        return "no route to the network: correct the address in node.yaml, or add a route";
+      }
       if (cause instanceof ConnectException && !isTimeoutError(cause)) {
-        return "connection refused: the node service is not listening";
+        return "connection refused: the node service is not listening. Run 'systemctl start rulemaker' on that host; if it is running, check the address and the firewall";
       }
       if (cause instanceof SocketTimeoutException
           || cause instanceof NoRouteToHostException
           || isTimeoutError(cause)) {
-        return "no response: the host is down, or blocked by a firewall";
+        return "no response: the host is down, or blocked by a firewall. Power it on, or open the port for TCP and UDP";
       }
       if (cause instanceof GeneralSecurityException) {
-        return cause.getMessage() + "; see 'rulemaker cluster keys'";
+        return PeerLink.REJECTED + cause.getMessage();
       }
+    }
+    if (rejection.isPresent()) {
+      return PeerLink.REJECTED + rejection.get();
+    }
+    if (thrown == null) {
+      return "connected, but no traffic received; run 'rulemaker status' on that host";
     }
     if (thrown instanceof SSLException && !(thrown.getCause() instanceof IOException)) {
       return "the peer is not a node service: " + thrown.getMessage();

@@ -9,8 +9,10 @@ import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.security.cert.CertificateException;
 import java.util.List;
@@ -39,6 +41,12 @@ final class TlsSockets extends DefaultSocketFactory {
    */
   private static final String REMOVED = "rulemaker-removed";
 
+  /**
+   * The protocol with which a member tells a client that its key is outdated. In TLS 1.3, the
+   * client's handshake succeeds even if the member then rejects its certificate.
+   */
+  private static final String OUTDATED = "rulemaker-outdated:";
+
   /** The TLS handshake timeout in ms, which is sufficient for a LAN. */
   static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
@@ -50,6 +58,11 @@ final class TlsSockets extends DefaultSocketFactory {
   private final ExecutorHandler executors;
   private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
   private final Map<Socket, EnrolledKey> peers = new ConcurrentHashMap<>();
+
+  /** The result of the last outgoing handshake with each address. */
+  private final Map<SocketAddress, Answer> answers = new ConcurrentHashMap<>();
+
+  private record Answer(String node, boolean rejectsOwnKey) {}
 
   /** Takes over the connection of an executor, within the time limit of the handshake. */
   interface ExecutorHandler {
@@ -88,7 +101,7 @@ final class TlsSockets extends DefaultSocketFactory {
     Stream<String> ids =
         key.chain().stream().flatMap(it -> PublicNodeKey.of(it).stream()).map(TlsSockets::id);
     parameters.setApplicationProtocols(
-        Stream.concat(Stream.of(REMOVED), ids).toArray(String[]::new));
+        Stream.concat(Stream.of(REMOVED, OUTDATED + identity.node()), ids).toArray(String[]::new));
     socket.setSSLParameters(parameters);
     ScheduledFuture<?> limit =
         HandshakeLimiter.after(OUTGOING_TIMEOUT_MS, () -> closeLater(socket));
@@ -96,7 +109,11 @@ final class TlsSockets extends DefaultSocketFactory {
         event -> {
           limit.cancel(false);
           peers.put(socket, peer.get());
-          if (REMOVED.equals(socket.getApplicationProtocol())) {
+          String protocol = String.valueOf(socket.getApplicationProtocol());
+          answers.put(
+              socket.getRemoteSocketAddress(),
+              new Answer(peer.get().node(), protocol.startsWith(OUTDATED)));
+          if (REMOVED.equals(protocol)) {
             identity.markRemoved();
           }
         });
@@ -106,10 +123,32 @@ final class TlsSockets extends DefaultSocketFactory {
   private static EnrolledKey requireMember(EnrolledKey peer, String name)
       throws CertificateException {
     if (!peer.isMember() || (name != null && !name.equals(peer.node()))) {
-      throw new CertificateException(
-          "the host at this address has the key of '" + peer.node() + "'");
+      throw new CertificateException(wrongHost(peer.node()));
     }
     return peer;
+  }
+
+  private static String wrongHost(String node) {
+    return "the host at this address has the key of '%s'. Correct the address, or if that host is a clone, run 'rulemaker cluster destroy --yes' on it and join it again"
+        .formatted(node);
+  }
+
+  /** Returns why the last complete handshake with a member's address led to no connection. */
+  Optional<String> rejection(String member, InetSocketAddress address) {
+    Answer answer = answers.get(address);
+    if (answer != null && !answer.node().equals(member)) {
+      return Optional.of(wrongHost(answer.node()));
+    }
+    return answer != null && answer.rejectsOwnKey()
+        ? Optional.of(
+            "the key of this node is outdated or revoked. "
+                + NodeIdentity.newKeyRemedy(identity.node()))
+        : Optional.empty();
+  }
+
+  /** Forgets that members have rejected this node's key, because they are now connected. */
+  void forgetRejections(Set<String> connected) {
+    answers.values().removeIf(it -> it.rejectsOwnKey() && connected.contains(it.node()));
   }
 
   private static String id(PublicNodeKey key) {
@@ -122,8 +161,7 @@ final class TlsSockets extends DefaultSocketFactory {
    */
   private Optional<Socket> accept(Socket raw) throws IOException {
     SSLSocket socket = PeerTls.serverSide(identity.key().tls(identity::admit), raw);
-    socket.setHandshakeApplicationProtocolSelector(
-        (ignored, offered) -> offered.contains(REMOVED) && namesRemovedKey(offered) ? REMOVED : "");
+    socket.setHandshakeApplicationProtocolSelector((ignored, offered) -> verdict(offered));
     EnrolledKey peer;
     try {
       peer = identity.admit(PeerTls.handshake(socket));
@@ -136,6 +174,19 @@ final class TlsSockets extends DefaultSocketFactory {
     }
     executors.accept(peer.node(), socket);
     return Optional.empty();
+  }
+
+  /** Selects the protocol that tells a client why it will be rejected; empty if it will not be. */
+  private String verdict(List<String> offered) {
+    if (offered.contains(REMOVED) && namesRemovedKey(offered)) {
+      return REMOVED;
+    }
+    return identity.list().stream()
+        .filter(it -> offered.contains(OUTDATED + it.node()))
+        .filter(it -> !it.isValid() || !offered.contains(id(it.key())))
+        .map(it -> OUTDATED + it.node())
+        .findFirst()
+        .orElse("");
   }
 
   private boolean namesRemovedKey(List<String> ids) {

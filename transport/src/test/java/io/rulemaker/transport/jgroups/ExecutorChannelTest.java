@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.rulemaker.transport.Certificates;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.Loopback;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.NodeKey;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +46,13 @@ class ExecutorChannelTest {
       do {
         event = events.take();
       } while (!event.equals(expected));
+    }
+
+    void awaitPrefix(String expected) throws InterruptedException {
+      String event;
+      do {
+        event = events.take();
+      } while (!event.startsWith(expected));
     }
   }
 
@@ -166,7 +177,36 @@ class ExecutorChannelTest {
     impostor.open(arrival -> {});
 
     start("a", members())
-        .await("b the host at this address has the key of 'x'; see 'rulemaker cluster keys'");
+        .awaitPrefix("b authentication failed: the host at this address has the key of 'x'.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "x"})
+  void nodeWithRevokedKeyNamesItsOwnKey(String name) throws Exception {
+    keys.files("a").update(list -> list.revoke(key -> key.node().equals(name)));
+    start("a", members());
+
+    start(name, members())
+        .awaitPrefix(
+            "a authentication failed: the key of this node is outdated or revoked. Run 'rulemaker"
+                + " cluster invite "
+                + name
+                + "'");
+  }
+
+  @Test
+  void nodeThatMissedAllRenewalsNamesItsOwnKeyList() throws Exception {
+    String cluster = keys.identity("a").key().publicKey().cluster();
+    keys.files("a")
+        .create(
+            NodeKey.create(cluster, "a", Certificates.newKeyPair()), 0, keys.files("a").readList());
+    Path list = keys.files("b").list();
+    Files.writeString(list, Files.readString(list).replaceAll("(?m)\\d+$", "1"));
+    start("a", members());
+
+    start("b", members())
+        .awaitPrefix(
+            "a authentication failed: the keys on this host are outdated. Run 'rulemaker cluster invite b'");
   }
 
   @Test

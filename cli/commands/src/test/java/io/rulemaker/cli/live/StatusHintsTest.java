@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.NearMissSummary;
 import io.rulemaker.controller.port.PeerLink;
@@ -15,7 +16,10 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Verifies that {@code status} and {@code explain} report when, and why, the cluster needs operator
@@ -267,7 +271,8 @@ class StatusHintsTest extends LiveConnectionTest {
       boolean grants = ok("status").contains("w:7820 has a vote");
       assertEquals(verdict == Voting.WitnessVerdict.WOULD_GRANT, grants, output);
       assertEquals(
-          verdict == Voting.WitnessVerdict.OUTDATED, output.contains("cluster recover"), output);
+          verdict == Voting.WitnessVerdict.OUTDATED, output.contains("is outdated"), output);
+      assertFalse(output.contains("cluster recover"), output);
     }
   }
 
@@ -278,6 +283,31 @@ class StatusHintsTest extends LiveConnectionTest {
     assertFalse(output.contains("cluster recover"), output);
     cluster.quorate = false;
     assertTrue(ok("status").contains("rulemaker cluster recover"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1 m2, n1, false", "n1 m2 m3, n1, false", "n1 m2 m3, n1 m2, true"})
+  void statusAdvisesDisasterRecoveryOnlyIfIntactMembersAreNoQuorum(
+      String members, String recovering, boolean advised) {
+    List<String> names = List.of(members.split(" "));
+    Members.first(names, Map.of(), names.size() == 2).writeTo(cluster.cib);
+    cluster.quorate = false;
+    cluster.voting = new Voting(List.of(recovering.split(" ")), null);
+
+    assertEquals(advised, ok("status").contains("cluster recover"), output);
+  }
+
+  @Test
+  void doesNotTreatMemberThatRejectsKeyAsLost() {
+    newCluster();
+    cluster.cib.child("configuration").child("nodes").add("node", "2").set("uname", "n2");
+    cluster.quorate = false;
+    cluster.links.add(new PeerLink("n2", 0, "n2:7800", false, 0, PeerLink.REJECTED + "old key"));
+
+    assertTrue(ok("status").contains("Fix the authentication failure"), output);
+    assertFalse(output.contains("fence confirm") || output.contains("Power on"), output);
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.OUTDATED);
+    assertFalse(ok("status").contains("cluster recover"), output);
   }
 
   @Test

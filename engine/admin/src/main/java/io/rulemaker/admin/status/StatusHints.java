@@ -88,6 +88,11 @@ record StatusHints(Reply.State state, Cluster cluster) {
     if (state.quorate() || state.leader() == null || missing.isEmpty()) {
       return Optional.empty();
     }
+    if (state.links().stream().anyMatch(PeerLink::rejected)) {
+      return Optional.of(
+          "No quorum without %s. Fix the authentication failure that 'rulemaker cluster links' reports."
+              .formatted(missing));
+    }
     String advice = "A majority of the " + members.size() + " members must be connected.";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
       missing += " or the witness";

@@ -1,5 +1,7 @@
 package io.rulemaker.admin.status;
 
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting.WitnessVerdict;
 import java.util.ArrayList;
@@ -28,17 +30,32 @@ public record VotingText(Reply.State state) {
       problems.add(
           "members with an empty, restored or unwritable disk cannot vote until they have caught up: "
               + String.join(", ", recovering)
-              + ". Start the other members; if their data is lost, run 'rulemaker cluster"
-              + " recover'");
+              + (absentMembersMayRestoreQuorum()
+                  ? ". Connect the other members; if they are permanently lost, see the disaster recovery guide"
+                  : ". Start the other members; if their data is lost, run 'rulemaker cluster recover'"));
     }
     if (verdict() == WitnessVerdict.OUTDATED) {
       problems.add(
           "the witness refuses its vote, because the configuration of "
               + state.node()
-              + " is outdated. Start the other member; if its data is lost, run 'rulemaker cluster"
-              + " recover'");
+              + " is outdated"
+              + (state.quorate() || state.links().stream().anyMatch(PeerLink::rejected)
+                  ? ". It must catch up from the other member"
+                  : ". Start the other member; if its data is lost, run 'rulemaker cluster recover'"));
     }
     return problems;
+  }
+
+  /** Returns whether members are absent, and those that are not recovering could have quorum. */
+  private boolean absentMembersMayRestoreQuorum() {
+    Members members = Members.of(state.cib()).orElse(null);
+    if (members == null || state.members().containsAll(members.names())) {
+      return false;
+    }
+    int count = members.names().size();
+    int intact = count - state.voting().recovering().size();
+    boolean halfIsEnough = members.isTwoNodeQuorum() || state.voting().witness() != null;
+    return 2 * intact > count || (halfIsEnough && 2 * intact == count);
   }
 
   private WitnessVerdict verdict() {

@@ -30,6 +30,9 @@ public record PeerLink(
   /** The name used for the Kafka brokers, whose link is reported only while it is unusable. */
   public static final String BROKERS = "the Kafka brokers";
 
+  /** The beginning of the obstacle of a link that is {@link #rejected}. */
+  public static final String REJECTED = "authentication failed: ";
+
   /** Creates a link to a connected member. */
   public PeerLink(String node, int number, String address, boolean up, long sinceMs) {
     this(node, number, address, up, sinceMs, null);
@@ -64,6 +67,11 @@ public record PeerLink(
   /** Returns whether the member is disconnected on all links. */
   public boolean awaited() {
     return obstacle != null;
+  }
+
+  /** Returns whether a service responds at the address, but a key prevents the connection. */
+  public boolean rejected() {
+    return obstacle != null && obstacle.startsWith(REJECTED);
   }
 
   /** Returns whether this link is down while the member is connected over another link. */
