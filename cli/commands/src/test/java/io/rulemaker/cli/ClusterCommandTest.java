@@ -29,6 +29,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.SequenceInputStream;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,8 +87,8 @@ class ClusterCommandTest {
             "s1",
             "init",
             "demo",
-            "s1=10.0.0.1:7800",
-            "s2=10.0.0.2",
+            "s1=127.0.0.1:7800",
+            "s2=127.0.0.2",
             "--node",
             "s1",
             "--data",
@@ -100,7 +101,7 @@ class ClusterCommandTest {
     NodeConfig config = NodeConfigReader.read(config("s1"));
     assertEquals("s1", config.node());
     assertEquals("demo", config.cluster());
-    assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
+    assertEquals(List.of("127.0.0.2:7800"), config.members().get("s2"));
     assertEquals(data(), config.data());
     assertTrue(config.quorum().twoNode(), "a two-member cluster needs two_node");
     assertEquals(
@@ -111,7 +112,7 @@ class ClusterCommandTest {
   @Test
   void initPrintsNextStepsInOrder() {
     String data = "--data=" + directory.resolve("other");
-    run("w1", "init", "shop", "a=10.0.0.1", "b=10.0.0.2", "--node=a", "--witness=10.0.0.3", data);
+    run("w1", "init", "shop", "a=127.0.0.1", "b=127.0.0.2", "--node=a", "--witness=10.0.0.3", data);
 
     String steps = "(?s).*witness enroll.*node run.*cluster invite.*cluster watchdog enable.*";
     assertTrue(out.toString().matches(steps), out::toString);
@@ -119,10 +120,88 @@ class ClusterCommandTest {
 
   @Test
   void initRequiresAddressForUnresolvableName() {
-    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=10.0.0.2"));
+    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=127.0.0.2"));
     assertTrue(err.toString().contains("specify its address as none.invalid=IP"), err.toString());
-    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=10.0.0.2"));
+    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=127.0.0.2"));
     assertFalse(Files.exists(config("l1")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a=203.0.113.1 b=203.0.113.2",
+        "a=127.0.0.1,203.0.113.1 b=127.0.0.2,203.0.113.2",
+        "a=none.invalid b=203.0.113.2",
+        "a=127.0.1.1 b=203.0.113.2"
+      })
+  void initRejectsUnusableAddressUnlessForced(String members) {
+    String words = "shop " + members + " --node=a --data=" + directory.resolve("other");
+
+    assertEquals(ExitCodes.USAGE, run("a", "init", words.split(" ")));
+
+    assertTrue(err.toString().contains("--force"), err::toString);
+    assertFalse(Files.exists(config("a")) || Files.exists(directory.resolve("other")));
+    assertEquals(ExitCodes.OK, run("a", "init", (words + " --force").split(" ")), err::toString);
+    assertTrue(Files.exists(config("a")));
+  }
+
+  /** Asserts that a join fails without side effects, and that its code still works with --force. */
+  private void assertJoinNeedsForce(String node, String error, String... options)
+      throws IOException {
+    TestInvitation invitation = new TestInvitation(config("s1"), node);
+
+    assertEquals(ExitCodes.USAGE, run("new", "join", invitation.arguments(options)));
+
+    assertTrue(err.toString().contains(error), err::toString);
+    assertFalse(Files.exists(config("new")));
+    assertEquals(List.of(key("s1")), accepted("s1"));
+    assertEquals(ExitCodes.OK, run("new", "join", invitation.arguments("--force")), err::toString);
+    invitation.awaitJoined();
+    assertTrue(accepted("s1").contains(key("new")));
+  }
+
+  private void editNodeYaml(String text, String replacement) throws IOException {
+    Files.writeString(config("s1"), Files.readString(config("s1")).replace(text, replacement));
+  }
+
+  @Test
+  void joinRejectsCodeForAddressOfAnotherHost() throws IOException {
+    editNodeYaml("127.0.0.2", "203.0.113.2");
+    assertJoinNeedsForce("s2", "as 's2': '203.0.113.2' is not an address of this host");
+  }
+
+  @Test
+  void joinSucceedsAfterAddressIsCorrectedOnInvitingHost() throws Exception {
+    editNodeYaml("127.0.0.2", "203.0.113.2");
+    TestInvitation wrong = new TestInvitation(config("s1"), "s2");
+    assertEquals(ExitCodes.USAGE, run("s2", "join", wrong.arguments()));
+    run("other", "join", wrong.arguments("--force")); // This ends the invitation.
+    wrong.awaitJoined();
+
+    editNodeYaml("203.0.113.2", "127.0.0.2");
+
+    assertEquals(ExitCodes.OK, join("s1", "s2", "s2"), err::toString);
+    assertEquals(List.of("127.0.0.2:7800"), NodeConfigReader.read(config("s2")).addresses());
+    assertEquals(List.of(key("s1"), key("s2")), accepted("s1"));
+  }
+
+  @Test
+  void joinRejectsExecutorAddressOfAnotherHost() throws IOException {
+    assertJoinNeedsForce("x1", "Correct --address", "--address=203.0.113.9:7800");
+  }
+
+  @Test
+  void joinRejectsCodeWithoutAddressOnHostOfAnotherNode() throws IOException {
+    String hostName = InetAddress.getLocalHost().getHostName().replaceFirst("\\..*", "");
+    editNodeYaml("  s2:", "  '" + hostName + "':");
+    assertJoinNeedsForce("x1", "this host has the name of the node '" + hostName + "'");
+  }
+
+  @Test
+  void linksNamesOfflineProcedureIfServiceIsNotRunning() {
+    String socket = "--socket=" + directory.resolve("none");
+    assertEquals(ExitCodes.NOT_CONNECTED, run("s1", "links", "s1=127.0.9.1", socket));
+    assertTrue(err.toString().contains("edit 'members' in '" + config("s1")), err::toString);
   }
 
   private JsonNode json(String command, String... more) throws IOException {
@@ -146,7 +225,7 @@ class ClusterCommandTest {
   @Test
   void setupCommandsPrintResultAsJson() throws IOException {
     String data = "--data=" + directory.resolve("other");
-    run("j1", "init", "shop", "a=10.0.0.1", "b=10.0.0.2", "--node=a", data, "--json");
+    run("j1", "init", "shop", "a=127.0.0.1", "b=127.0.0.2", "--node=a", data, "--json");
     JsonNode created = parse(out.toString());
     assertEquals("shop", created.get("cluster").asText());
     assertTrue(created.at("/advice/0").asText().contains("witness"), created::toString);
@@ -169,7 +248,7 @@ class ClusterCommandTest {
 
   @Test
   void initRefusesToOverwriteExistingMember() {
-    assertEquals(ExitCodes.EXISTS, run("s1", "init", "other", "s1=10.0.0.1:7800", "--node", "s1"));
+    assertEquals(ExitCodes.EXISTS, run("s1", "init", "other", "s1=127.0.0.1:7800", "--node", "s1"));
   }
 
   @Test
@@ -207,7 +286,7 @@ class ClusterCommandTest {
 
   @Test
   void revokedExecutorIsNotAdmittedUntilEnrolled() throws Exception {
-    join("s1", "ghost", "x", "--address=10.0.0.9:7800");
+    join("s1", "ghost", "x", "--address=127.0.0.9:7800");
     run("s1", "keys", "revoke", "ghost");
     run("x", "keys", "list", "--own");
     String ghost = out.toString().strip();
@@ -240,7 +319,10 @@ class ClusterCommandTest {
     Files.writeString(config("s2"), yaml);
     assertEquals(ExitCodes.EXISTS, run("s2", "join", "127.0.0.1:1", "CODE"), "it has a key");
     Files.delete(config("s2").resolveSibling(KeyFiles.KEY));
-    assertEquals(ExitCodes.EXISTS, join("s1", "x1", "s2"), "the code is for another node");
+    TestInvitation other = new TestInvitation(config("s1"), "x1");
+    assertEquals(ExitCodes.EXISTS, run("s2", "join", other.arguments()), "another node's code");
+    assertEquals(ExitCodes.OK, run("x1", "join", other.arguments()), "the code is still valid");
+    other.awaitJoined();
 
     assertEquals(ExitCodes.OK, join("s1", "s2", "s2"), err::toString);
 
@@ -265,7 +347,8 @@ class ClusterCommandTest {
 
   @Test
   void inviteDerivesRoleFromArguments() {
-    assertEquals(ExitCodes.OK, run("s1", "invite", "-n", "s2", "s3=10.0.0.3", "x1"), err::toString);
+    assertEquals(
+        ExitCodes.OK, run("s1", "invite", "-n", "s2", "s3=127.0.0.3", "x1"), err::toString);
     assertEquals(
         List.of(
             "[dry run] Invite s2 as member",
@@ -310,8 +393,8 @@ class ClusterCommandTest {
   void setupCommandsWriteOneAddressPerLinkToNodeYaml() throws Exception {
     String[] words = {
       "demo",
-      "s1=10.0.0.1:7800,10.1.0.1:7800",
-      "s2=10.0.0.2:7800,10.1.0.2:7800",
+      "s1=127.0.0.1:7800,127.1.0.1:7800",
+      "s2=127.0.0.2:7800,127.1.0.2:7800",
       "--node",
       "s1",
       "--data",
@@ -319,11 +402,12 @@ class ClusterCommandTest {
     };
     assertEquals(ExitCodes.OK, run("l1", "init", words), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("l1"));
-    assertEquals(List.of("10.0.0.1:7800", "10.1.0.1:7800"), first.addresses());
-    String[] executor = {"--address", "10.0.0.9:7800", "--address", "10.1.0.9:7800"};
+    assertEquals(List.of("127.0.0.1:7800", "127.1.0.1:7800"), first.addresses());
+    String[] executor = {"--address", "127.0.0.9:7800", "--address", "127.1.0.9:7800"};
     assertEquals(ExitCodes.OK, join("l1", "x1", "lx", executor), () -> err.toString());
     assertEquals(
-        List.of("10.0.0.9:7800", "10.1.0.9:7800"), NodeConfigReader.read(config("lx")).addresses());
+        List.of("127.0.0.9:7800", "127.1.0.9:7800"),
+        NodeConfigReader.read(config("lx")).addresses());
   }
 
   @Test
@@ -570,7 +654,7 @@ class ClusterCommandTest {
     String data = "--data=" + directory.resolve("other");
     assertEquals(
         ExitCodes.OK,
-        run("a", "init", "shop", "a=" + address + ",fe80::1%eth9", "--node=a", data),
+        run("a", "init", "shop", "a=" + address + ",fe80::1%eth9", "--node=a", "--force", data),
         () -> err.toString());
     assertEquals(
         List.of("[fd77::1]:7800", "[fe80::1%eth9]:7800"),

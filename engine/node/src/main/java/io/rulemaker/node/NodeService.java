@@ -24,6 +24,7 @@ import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.channel.LocalServer;
 import io.rulemaker.node.config.Bus;
+import io.rulemaker.node.config.ConfigWatch;
 import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.DataMount;
 import io.rulemaker.node.config.LocalDirectory;
@@ -86,6 +87,7 @@ public final class NodeService {
   private static final long MAX_STEP_LEASE_MS = 1_000;
 
   private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
+  private static final long ADDRESS_SUBMIT_INTERVAL_MS = 5_000;
   private static final long POLL_INTERVAL_MS = 1_000;
 
   private final NodeClocks clocks = new NodeClocks();
@@ -144,21 +146,22 @@ public final class NodeService {
     this.current = new CurrentConfiguration(written.node(), clocks.wall());
     this.store =
         new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
-    manager.awaitHost(() -> DataMount.LOCAL.obstacle(written.data()));
+    ConfigWatch watch = new ConfigWatch(file, written);
+    manager.awaitHost(() -> watch.obstacle(() -> DataMount.LOCAL.obstacle(written.data())));
     MemberDocument document = load();
     Optional<Members> stored = document == null ? Optional.empty() : Members.of(document.cib());
-    this.config = stored.map(written::withMembers).orElse(written);
-    this.membersFile = new MembersFile(file, written);
+    this.membersFile = new MembersFile(file, written, stored);
+    this.config = stored.map(membersFile::effective).map(written::withMembers).orElse(written);
     this.corosyncFile =
         new CorosyncFile(written.data().resolve(CorosyncFile.NAME), written.cluster());
-    stored.ifPresent(membersFile::write);
     corosyncFile.write(stored.orElseGet(this::configuredMembers));
     SbdGuard.requireSeparateWatchdog(config.watchdog());
-    manager.awaitHost(this::hostObstacle);
+    manager.awaitHost(() -> watch.obstacle(this::hostObstacle));
+    membersFile.start(stored);
 
     this.restartGuard = new RestartGuard(config.runtimePath("running"));
     this.instance = nextInstance();
-    Participant member = participant(document);
+    Participant member = participant(document, stored);
     this.lossDetection = member.lossDetection();
     this.loop =
         new MemberLoop(
@@ -290,7 +293,9 @@ public final class NodeService {
     } catch (IOException e) {
       return Optional.of(e.getMessage());
     } catch (ClusterLink.LinkException e) {
-      return e.isTemporary() ? Optional.of(e.getMessage()) : Optional.empty();
+      return e.isTemporary()
+          ? Optional.of(e.getMessage() + ". If an address is wrong, correct it in node.yaml")
+          : Optional.empty();
     }
   }
 
@@ -317,13 +322,16 @@ public final class NodeService {
     return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
   }
 
-  private Participant participant(MemberDocument document) {
+  private Participant participant(MemberDocument document, Optional<Members> stored) {
+    // The participant reports changes to the cluster's list, so it must not see the local edits.
+    Optional<Members> known =
+        config.role().isExecutor() ? Optional.of(membersFile.unedited()) : stored;
     MemberSettings settings =
         new MemberSettings(
             config.node(),
             config.cluster(),
             config.quorum(),
-            config.members(),
+            known.map(Members::addresses).orElse(config.members()),
             config.lossDetectionMs(),
             config.bus().minFailureDetectionMs(),
             ZoneId.systemDefault(),
@@ -365,6 +373,7 @@ public final class NodeService {
       decisions.start();
       timers.every(WITNESS_CHECK_INTERVAL_MS, network::maintainWitnessConnection);
       timers.every(KeyRevocation.CHECK_INTERVAL_MS, network::checkKeys);
+      timers.every(ADDRESS_SUBMIT_INTERVAL_MS, () -> membersFile.submitOwnEdit(loop::ask));
       UnconfirmedChangeWatcher unconfirmed =
           new UnconfirmedChangeWatcher(
               config.node(), clocks.wall(), clocks.monotonic(), current::unconfirmed, store, loop);
@@ -489,9 +498,10 @@ public final class NodeService {
       watchdog.onConfigurationChanged();
       disk.store(request);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
-      network.setMembers(update.members());
+      network.setMembers(membersFile.effective(update.members()));
       fileTimers.after(0, () -> corosyncFile.write(update.members()));
     } else if (output instanceof MemberOutput.SaveMembers save) {
+      membersFile.forgetSupersededEdits(save.members());
       fileTimers.after(0, () -> membersFile.write(save.members()));
     } else if (output instanceof MemberOutput.SetLossDetection change) {
       useLossDetection(change.timeout());

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A node service running in a separate process. */
@@ -96,11 +97,16 @@ final class TestNode {
   }
 
   void start() throws IOException {
-    process =
+    start(Map.of());
+  }
+
+  void start(Map<String, String> environment) throws IOException {
+    ProcessBuilder builder =
         new ProcessBuilder(program("node", "run", "--config", config().toString()))
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-            .start();
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    builder.environment().putAll(environment);
+    process = builder.start();
   }
 
   void kill() throws InterruptedException {

@@ -4,6 +4,7 @@ import com.sun.jna.LastErrorException;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
+import io.rulemaker.common.command.CommandFailure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +41,11 @@ public final class ServiceManager {
   private boolean failureLogged;
   private volatile boolean starting = true;
 
+  /** Finds what prevents the start of the service. */
+  public interface Obstacle {
+    Optional<String> get() throws CommandFailure;
+  }
+
   interface LibC extends Library {
     int socket(int domain, int type, int protocol) throws LastErrorException;
 
@@ -67,7 +72,7 @@ public final class ServiceManager {
    * Under systemd, waits until nothing prevents the start of the service, and reports the obstacle.
    * The unit counts as started meanwhile, because the rest of the boot may remove that obstacle.
    */
-  public void awaitHost(Supplier<Optional<String>> obstacle) {
+  public void awaitHost(Obstacle obstacle) throws CommandFailure {
     if (socket.isEmpty()) {
       return;
     }

@@ -2,9 +2,17 @@ package io.rulemaker.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a membership change rewrites only the affected part of {@code node.yaml}. */
 class MembersFileTest {
@@ -22,6 +30,87 @@ class MembersFileTest {
 
   private static final Map<String, List<String>> OF_TWO =
       Map.of("s1", List.of("10.0.0.1:7800"), "s2", List.of("10.0.0.2:7800"));
+
+  private static final Members OLD = Members.first(OF_TWO.keySet(), OF_TWO, true);
+
+  @TempDir Path directory;
+
+  /** Starts a service with a stored list, after replacing a text in its file. */
+  private MembersFile start(Members stored, String text, String replacement) throws Exception {
+    Path file = directory.resolve("node.yaml");
+    String yaml =
+        Files.exists(file)
+            ? Files.readString(file)
+            : TWO + "cluster: demo\ndata: " + directory + "\n";
+    Files.writeString(file, yaml.replace(text, replacement));
+    MembersFile members =
+        new MembersFile(file, NodeConfigReader.read(file), Optional.ofNullable(stored));
+    members.start(Optional.ofNullable(stored));
+    return members;
+  }
+
+  private Map<String, List<String>> written() throws Exception {
+    return NodeConfigReader.read(directory.resolve("node.yaml")).members();
+  }
+
+  private static Members moved(String member, String address) {
+    return OLD.with(Map.of(member, List.of(address)));
+  }
+
+  @Test
+  void keepsEditedAddressAcrossRestartsAndOtherChanges() throws Exception {
+    Members edited = moved("s2", "10.0.9.2:7800");
+    start(OLD, "10.0.0.2", "10.0.9.2");
+    MembersFile file = start(OLD, "", "");
+    assertEquals(edited, file.effective(OLD));
+
+    Map<String, List<String>> third = Map.of("s3", List.of("10.0.0.3:7800"));
+    file.write(OLD.with(third));
+
+    assertEquals(edited.with(third).addresses(), written());
+    assertEquals(edited.with(third), file.effective(OLD.with(third)));
+  }
+
+  @Test
+  void doesNotMistakeOutdatedFileForEdit() throws Exception {
+    start(OLD, "", "");
+    Members changed = moved("s2", "10.0.9.2:7800");
+
+    assertEquals(changed, start(changed, "", "").effective(changed));
+    assertEquals(changed.addresses(), written());
+  }
+
+  @Test
+  void clusterCanChangeEditedAddressBack() throws Exception {
+    start(null, "", "");
+    MembersFile file = start(null, "10.0.0.2", "10.0.9.2");
+    file.forgetSupersededEdits(moved("s2", "10.0.9.2:7800"));
+    file.write(moved("s2", "10.0.9.2:7800"));
+
+    file.write(OLD);
+
+    assertEquals(OLD, file.effective(OLD));
+    assertEquals(OF_TWO, written());
+  }
+
+  @Test
+  void submitsOnlyOwnAddressUntilAcknowledged() throws Exception {
+    MembersFile file = start(OLD, "10.0.0.", "10.0.9.");
+    file.effective(OLD);
+    List<Command> submitted = new ArrayList<>();
+
+    for (Reply reply : List.of(Reply.invalid("no"), new Reply.Done(""), new Reply.Done(""))) {
+      file.submitOwnEdit(
+          (command, client) -> {
+            submitted.add(command);
+            client.accept(reply);
+          });
+    }
+
+    Command own =
+        new Command.AddMembers(List.of(new Command.MemberAddress("s1", List.of("10.0.9.1:7800"))));
+    assertEquals(List.of(own, own), submitted);
+  }
 
   @Test
   void setsTwoNodeOptionOnlyWhileClusterHasTwoMembers() {
