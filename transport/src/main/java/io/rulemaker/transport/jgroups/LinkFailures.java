@@ -68,7 +68,7 @@ final class LinkFailures {
       return PeerLink.REJECTED + rejection.get();
     }
     if (thrown == null) {
-      return "connected, but no traffic received; run 'rulemaker status' on that host";
+      return "no traffic received yet; if this persists, run 'rulemaker status' on that host";
     }
     if (thrown instanceof SSLException && !(thrown.getCause() instanceof IOException)) {
       return "the peer is not a node service: " + thrown.getMessage();
