@@ -188,6 +188,26 @@ class UnwritableMemberTest {
         .keySet();
   }
 
+  /** Its status is newer than the leader's, but no election can include it. */
+  @Test
+  void followsRebootedQuorumWithoutEndlessElections() {
+    create("a b c d e", "");
+    cluster.machine("a").answer(new Command.RemoveMember("e"));
+    cluster.run(30_000);
+    setFailing("d", true);
+    List<String> rebooted = List.of("a", "b", "c");
+    rebooted.forEach(node -> cluster.machine(node).powerOff());
+    rebooted.forEach(node -> cluster.machine(node).start());
+    cluster.run(40_000);
+    long term = cluster.machine("a").state().term();
+
+    cluster.run(5_000);
+
+    assertEquals(term, cluster.machine("a").state().term());
+    assertEquals(Set.of("a", "b", "c", "d"), Set.copyOf(cluster.machine("a").state().members()));
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
+  }
+
   private SimulatedDisk disk(String node) {
     return cluster.virtual.machine(node).disk();
   }

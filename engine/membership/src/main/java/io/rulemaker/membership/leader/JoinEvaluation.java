@@ -54,9 +54,14 @@ record JoinEvaluation(
    */
   boolean needsNewTerm(String node, FetchResponse state) {
     VoteResponse vote = state.vote();
-    if ((vote.version().compareTo(committed.version()) > 0
-            && vote.version().writtenIn() != term.number())
-        || replication.holdsExpiredGrants(vote.instance())) {
+    if (vote.version().compareTo(committed.version()) > 0
+        && vote.version().writtenIn() != term.number()) {
+      return true; // The leader's first commit ends this.
+    }
+    if (vote.recovering() && term.quorate()) {
+      return false; // It may be unable to vote, and then no election would adopt its state.
+    }
+    if (replication.holdsExpiredGrants(vote.instance())) {
       return true;
     }
     if (assumesNodesDown && vote.statusTerm() > 0) {
