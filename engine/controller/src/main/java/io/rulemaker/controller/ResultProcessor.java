@@ -223,6 +223,9 @@ final class ResultProcessor {
   }
 
   void handleFencing(FencingFinished event, Step step) {
+    if (event.result().outcome() == FencingResult.Outcome.FAILED && !event.request().unfences()) {
+      cib.doubtUnfencing(event.request().target()); // It may have taken effect.
+    }
     InFlight running = controller.actionInFlight(event.key());
     if (running == null) {
       handleExternalFencing(event);

@@ -207,6 +207,13 @@ final class WorkingCib {
     setAttribute(node, UNFENCED, isQuorate() ? Long.toString(nowSeconds) : UNVERIFIED);
   }
 
+  /** Records that a node may have lost its storage, without restarting its resources. */
+  void doubtUnfencing(String node) {
+    if (isMember(node) && Integers.exactLong(nodeState(node).attribute(UNFENCED), 0) > 0) {
+      setAttribute(node, UNFENCED, UNVERIFIED);
+    }
+  }
+
   /**
    * Has the nodes that were outside the quorum unfenced again, because a leader may have fenced
    * them from the storage and failed before it recorded that. An unfencing restarts the resources
@@ -214,11 +221,10 @@ final class WorkingCib {
    */
   void expireUnfencings() {
     for (NodeState state : NodeState.all(cib)) {
-      String unfenced = state.hasJoined() ? state.attribute(UNFENCED) : null;
-      if (!isQuorate() && Integers.exactLong(unfenced, 0) > 0) {
-        setAttribute(state.name(), UNFENCED, UNVERIFIED);
-      } else if (isQuorate()
-          && UNVERIFIED.equals(unfenced)
+      if (!isQuorate()) {
+        doubtUnfencing(state.name());
+      } else if (state.hasJoined()
+          && UNVERIFIED.equals(state.attribute(UNFENCED))
           && state.histories().stream().noneMatch(OperationHistory::mayRunService)) {
         setAttribute(state.name(), UNFENCED, null);
       }

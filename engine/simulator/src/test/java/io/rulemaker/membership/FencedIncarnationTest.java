@@ -174,6 +174,21 @@ class FencedIncarnationTest {
     assertTrue(cluster.virtual.actualState().canWrite("c"));
   }
 
+  @Test
+  void idleNodeRegainsItsStorageAfterAFencingThatTimedOutButTookEffect() {
+    setStandby("on");
+    cluster.virtual.fencer().setConfirmDelay(600_000);
+    cluster.machine("a").ask(new Command.FenceNow("c", "off", null));
+    cluster.run(200_000);
+    cluster.virtual.fencer().setConfirmDelay(0);
+    assertEquals(null, cluster.machine("c").left);
+
+    setStandby("off");
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
   private void reconnectDuringFencing(String target, List<String> others) {
     cluster.fencingWorks(false);
     cluster.partition(List.of(target), others);
