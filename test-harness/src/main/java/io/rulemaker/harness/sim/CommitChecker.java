@@ -60,12 +60,17 @@ final class CommitChecker implements Watcher {
    * The copies of one configuration.
    *
    * @param storedBy the voters that have stored it
+   * @param onDisk the members that have stored it, including those that are recovering
    * @param receivedBy the members that have had it in memory
    * @param rivals with {@code two_node} and fencing, the members that could continue alone without
    *     it
    */
   private record Copies(
-      Element cib, Set<String> storedBy, Set<String> receivedBy, List<SimulatedService> rivals) {}
+      Element cib,
+      Set<String> storedBy,
+      Set<String> onDisk,
+      Set<String> receivedBy,
+      List<SimulatedService> rivals) {}
 
   CommitChecker(VirtualCluster cluster) {
     this.cluster = cluster;
@@ -100,10 +105,14 @@ final class CommitChecker implements Watcher {
   public void stepped(String node, MemberInput input) {
     membership.observe(cluster.machine(node).service(), input);
     if (input instanceof MemberInput.Stored stored) {
-      Optional.ofNullable(writes.remove(List.of(node, stored.writeId())))
-          .filter(document -> !document.recovering() || voters.isTwoNode(document.cib()))
-          .ifPresent(
-              document -> versions.get(ConfigurationVersion.of(document)).storedBy().add(node));
+      MemberDocument document = writes.remove(List.of(node, stored.writeId()));
+      Copies copies = document == null ? null : versions.get(ConfigurationVersion.of(document));
+      if (copies != null) {
+        copies.onDisk().add(node);
+        if (!document.recovering() || voters.isTwoNode(document.cib())) {
+          copies.storedBy().add(node);
+        }
+      }
     } else if (input instanceof MemberInput.MessageReceived received
         && received.message() instanceof MemberMessage.Replicate copy) {
       versions
@@ -131,7 +140,8 @@ final class CommitChecker implements Watcher {
             : List.of();
     versions.put(
         ConfigurationVersion.of(document),
-        new Copies(cib, new TreeSet<>(), new TreeSet<>(Set.of(writer.node())), rivals));
+        new Copies(
+            cib, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(Set.of(writer.node())), rivals));
   }
 
   /** Checks that the old voters are dropped only after a quorum of them has stored the new ones. */
@@ -172,7 +182,8 @@ final class CommitChecker implements Watcher {
   private boolean isCommitted(Copies copies) {
     Predicate<String> hasStored = copies.storedBy()::contains;
     return (new QuorumOracle(cluster, hasStored).hasJointQuorum(copies.cib())
-            || !new QuorumOracle(cluster, hasStored.negate()).hasJointQuorum(copies.cib()))
+            || !new QuorumOracle(cluster, hasStored.or(copies.onDisk()::contains).negate())
+                .hasJointQuorum(copies.cib()))
         && copies.rivals().stream()
             .allMatch(each -> copies.receivedBy().contains(each.node()) || !active.contains(each));
   }

@@ -59,6 +59,7 @@ final class RemedyDrill {
                 RunOption.PCMK_REBOOT_RETRIES)
             .noneMatch(options::has)
         && "power".equals(options.get(RunOption.FENCE_DEVICE))
+        && !"lost-node-grace-period".equals(options.get(RunOption.POLICY))
         && !"INFINITY".equals(options.get(RunOption.STONITH_MAX_ATTEMPTS));
   }
 
