@@ -64,7 +64,16 @@ public final class FenceAgents {
       return host.isProgram(directory.resolve(GlueAgents.PROGRAM))
           && GlueAgents.isInstalled(agent, host);
     }
-    return agent.matches("[A-Za-z0-9_.-]+") && host.isProgram(directory.resolve(agent));
+    return isName(agent) && host.isProgram(directory.resolve(agent));
+  }
+
+  /**
+   * Returns whether a resource type can name a fence agent. Their directory also contains programs
+   * such as {@code poweroff}, and a few with the agents' prefix, which must never run.
+   */
+  public static boolean isName(String agent) {
+    return GlueAgents.isPlugin(agent)
+        || agent.matches("fence_(?!(ack_manual|node|tool|virtd)$)[A-Za-z0-9_.-]+");
   }
 
   /**

@@ -23,8 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -45,23 +47,36 @@ public final class ScenarioReader {
       List<WrittenStep> steps) {
     /** Returns the names of the files and directories that the scenario refers to. */
     Stream<String> references() {
-      Stream<String> inputs =
-          Stream.concat(
-              Stream.ofNullable(cluster), steps.stream().flatMap(step -> inputs(step.actions())));
-      return Stream.concat(policies.stream(), inputs.filter(each -> !isDocument(each)));
+      return Stream.concat(policyFiles(), configurationFiles());
     }
 
-    private static Stream<String> inputs(List<StepAction> actions) {
-      return actions.stream()
-          .flatMap(
-              each -> each instanceof During during ? during.events().stream() : Stream.of(each))
-          .flatMap(
-              each ->
-                  each instanceof UsePolicies use
-                      ? use.files().stream()
-                      : each instanceof Configure change
+    Stream<String> policyFiles() {
+      return Stream.concat(
+          policies.stream(),
+          actions()
+              .flatMap(
+                  each -> each instanceof UsePolicies use ? use.files().stream() : Stream.empty()));
+    }
+
+    Stream<String> configurationFiles() {
+      Stream<String> changes =
+          actions()
+              .flatMap(
+                  each ->
+                      each instanceof Configure change
                           ? Stream.of(change.document())
                           : Stream.empty());
+      return Stream.concat(Stream.ofNullable(cluster), changes).filter(each -> !isDocument(each));
+    }
+
+    private Stream<StepAction> actions() {
+      return steps.stream().flatMap(step -> step.actions().stream()).flatMap(Written::withEvents);
+    }
+
+    private static Stream<StepAction> withEvents(StepAction action) {
+      return action instanceof During during
+          ? during.events().stream().flatMap(Written::withEvents)
+          : Stream.of(action);
     }
   }
 
@@ -138,6 +153,7 @@ public final class ScenarioReader {
           "cannot read '" + cluster + "'; specify a path relative to the scenario file");
     }
     rejectIneffectiveSettings(written, yaml);
+    rejectForeignFiles(file.toAbsolutePath().getParent(), written, yaml);
     return new Scenario(
         file.toString(),
         Objects.requireNonNullElse(written.title(), file.toString()),
@@ -155,6 +171,28 @@ public final class ScenarioReader {
             ? List.of()
             : written.invariants().toInvariants(new Position(file.toString(), yaml, "/invariants")),
         steps(written.steps(), yaml));
+  }
+
+  private static void rejectForeignFiles(Path directory, Written written, YamlFile yaml)
+      throws YamlException {
+    // Some readers normalize the path, which changes its meaning after a symbolic link.
+    Function<String, Stream<Path>> paths =
+        name -> Stream.of(directory.resolve(name), directory.resolve(name).normalize()).distinct();
+    Optional<String> problem =
+        Stream.concat(
+                written
+                    .policyFiles()
+                    .flatMap(paths)
+                    .map(path -> ForeignFiles.policyProblem(path, directory)),
+                written
+                    .configurationFiles()
+                    .flatMap(paths)
+                    .map(path -> ForeignFiles.configurationProblem(path, directory)))
+            .flatMap(Optional::stream)
+            .findFirst();
+    if (problem.isPresent()) {
+      throw yaml.error("", problem.get());
+    }
   }
 
   private static void rejectIneffectiveSettings(Written written, YamlFile yaml)

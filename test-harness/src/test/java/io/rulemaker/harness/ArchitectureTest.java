@@ -63,6 +63,7 @@ class ArchitectureTest {
           "ArchiveWriter",
           "OutputFile",
           "KeyFiles", // It opens only an empty lock file directly.
+          "ConfinedProgram", // It writes only a temporary file.
 
           // These classes write to devices, pipes, sysctls, or files in /run, which do not persist.
           "AgentTools",

@@ -46,6 +46,7 @@ public final class ProcessRunner implements AutoCloseable {
   private final long killGraceMs;
   private final ScheduledThreadPoolExecutor worker;
   private final RunningAgents agents;
+  private final List<String> wrapper;
 
   /**
    * Creates a runner with its own thread pool.
@@ -63,6 +64,16 @@ public final class ProcessRunner implements AutoCloseable {
    * node service. A new agent process does not start until the orphans of its resource have exited.
    */
   public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
+    this(killGraceMs, threads, agents, List.of());
+  }
+
+  /** Creates a runner that starts all programs through a command that must exec its arguments. */
+  public ProcessRunner(long killGraceMs, List<String> wrapper) {
+    this(killGraceMs, 1, new RunningAgents(), wrapper);
+  }
+
+  private ProcessRunner(long killGraceMs, int threads, RunningAgents agents, List<String> wrapper) {
+    this.wrapper = List.copyOf(wrapper);
     this.agents = agents;
     this.killGraceMs = killGraceMs;
     this.worker = new ScheduledThreadPoolExecutor(threads, daemonThreads());
@@ -100,6 +111,7 @@ public final class ProcessRunner implements AutoCloseable {
     List<String> command = new ArrayList<>(NORMAL_PRIORITY);
     command.addAll(AgentIsolation.prefix());
     command.addAll(OWN_SESSION);
+    command.addAll(wrapper);
     command.addAll(spec.command());
     ProcessBuilder builder = new ProcessBuilder(command);
     if (spec.input().isEmpty()) {

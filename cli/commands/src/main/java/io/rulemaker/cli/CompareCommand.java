@@ -12,6 +12,7 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.PacemakerPrograms;
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,6 +48,8 @@ import picocli.CommandLine.Parameters;
       "105:no scheduler input was found, or Pacemaker's crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
+  private static final long TIMEOUT_MINUTES = 10;
+
   private static final long POLL_INTERVAL_MS = 1_000;
 
   @Mixin private Output output;
@@ -131,14 +135,21 @@ final class CompareCommand implements Callable<Integer> {
     return decision.summary().lines().stream().map(String::strip).toList();
   }
 
-  /** Returns the transition summary of {@code crm_simulate}, or null if it rejects the input. */
+  /** Returns the transition summary of {@code crm_simulate}, or null if it fails or times out. */
   private static List<String> pacemakerActions(Path file) throws InterruptedException {
-    try {
-      Process process =
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      ProcessBuilder builder =
           new ProcessBuilder(crmSimulate().toString(), "--run", "--xml-file", file.toString())
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+              .redirectOutput(directory.file("output").toFile())
+              .redirectError(ProcessBuilder.Redirect.DISCARD);
+      // Otherwise crm_simulate writes its copy of the input to Pacemaker's own directory.
+      builder.environment().put("CIB_shadow_dir", directory.path().toString());
+      Process process = builder.start();
+      if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+        process.destroyForcibly();
+      }
+      String text =
+          new String(Files.readAllBytes(directory.file("output")), StandardCharsets.UTF_8);
       return process.waitFor() != 0
           ? null
           : text.lines()

@@ -1,11 +1,13 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.ForeignFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +30,26 @@ final class ProjectFiles {
 
   /** Returns the policies and YAML files, sorted, except hidden files and build output. */
   static List<Path> in(Path root) {
-    return in(root, new HashSet<>());
+    List<Path> files = in(root, new HashSet<>());
+    for (Path file : files) {
+      if (ForeignFiles.isForeign(file, root) && !isProjectFile(file)) {
+        throw INVALID_INPUT.exception(
+            "'%s' leads out of '%s' to a file that is neither a policy nor a test: remove the link.",
+            file, root);
+      }
+    }
+    return files;
+  }
+
+  private static boolean isProjectFile(Path file) {
+    try {
+      return PolicySource.isPolicyFile(file)
+          ? ForeignFiles.isPolicy(file)
+          : file.toRealPath().toString().matches(".*\\.ya?ml")
+              && contentOf(YamlFile.read(file)) != Content.OTHER_YAML;
+    } catch (IOException | YamlException e) {
+      return false;
+    }
   }
 
   private static List<Path> in(Path root, Set<Path> visited) {
@@ -61,22 +82,24 @@ final class ProjectFiles {
       return Content.POLICY;
     }
     try {
-      YamlFile yaml = YamlFile.read(file);
-      if (Stream.of("/cluster", "/steps").anyMatch(yaml::has)) {
-        return Content.SCENARIO;
-      }
-      Stream<String> items =
-          Stream.iterate(0, index -> index + 1).map(index -> "/" + index).takeWhile(yaml::has);
-      return Stream.concat(Stream.of(""), items)
-              .anyMatch(
-                  item ->
-                      Stream.of("/given", "/expect", "/never")
-                          .anyMatch(key -> yaml.has(item + key)))
-          ? Content.UNIT_TESTS
-          : Content.OTHER_YAML;
+      return contentOf(YamlFile.read(file));
     } catch (YamlException e) {
       return Content.SCENARIO;
     }
+  }
+
+  private static Content contentOf(YamlFile yaml) {
+    if (Stream.of("/cluster", "/steps").anyMatch(yaml::has)) {
+      return Content.SCENARIO;
+    }
+    Stream<String> items =
+        Stream.iterate(0, index -> index + 1).map(index -> "/" + index).takeWhile(yaml::has);
+    return Stream.concat(Stream.of(""), items)
+            .anyMatch(
+                item ->
+                    Stream.of("/given", "/expect", "/never").anyMatch(key -> yaml.has(item + key)))
+        ? Content.UNIT_TESTS
+        : Content.OTHER_YAML;
   }
 
   /**

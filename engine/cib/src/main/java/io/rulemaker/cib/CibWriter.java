@@ -107,7 +107,12 @@ public final class CibWriter {
     int written = 0;
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      if (c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c >= '\uFFFE') {
+      if (Character.isISOControl(c)
+          || c == '"'
+          || c == '&'
+          || c == '<'
+          || c == '>'
+          || c >= '\uFFFE') {
         out.append(value, written, i).append(replacement(c));
         written = i + 1;
       }
@@ -126,7 +131,7 @@ public final class CibWriter {
       case '\n' -> "&#10;";
       case '\r' -> "&#13;";
       // Agent output, such as an exit reason, may contain characters that are invalid in XML.
-      default -> "?";
+      default -> c < ' ' || c >= '\uFFFE' ? "?" : "&#" + (int) c + ";";
     };
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.cli.console;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.TerminalText;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -12,7 +13,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Line-oriented UTF-8 standard output and standard error. Output is buffered and is flushed before
- * each error line, so the two streams stay in order when they share a destination.
+ * each error line, so the two streams stay in order when they share a destination. Control
+ * characters in lines are escaped.
  */
 public record Console(PrintWriter out, PrintWriter err) {
 
@@ -27,14 +29,14 @@ public record Console(PrintWriter out, PrintWriter err) {
 
   /** Writes a line to standard output. */
   public void line(String text) {
-    out.print(text);
+    out.print(TerminalText.printable(text));
     out.print('\n');
   }
 
   /** Writes a line to standard error. */
   public void error(String text) {
     out.flush();
-    err.print(text);
+    err.print(TerminalText.printable(text));
     err.print('\n');
     err.flush();
   }
@@ -55,7 +57,7 @@ public record Console(PrintWriter out, PrintWriter err) {
       throw UNCONFIRMED.exception(
           "Nothing was changed: confirmation requires a terminal. Use --yes.");
     }
-    String answer = System.console().readLine("%s [y/N] ", question);
+    String answer = System.console().readLine("%s [y/N] ", TerminalText.printable(question));
     if (answer == null || !answer.strip().matches("(?i)y|yes")) {
       throw UNCONFIRMED.exception("Nothing was changed.");
     }

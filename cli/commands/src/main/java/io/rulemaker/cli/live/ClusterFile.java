@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.cli.console.Console;
 import java.nio.file.Path;
 
 /** Reads a cluster from a file that the user names: a CIB, crmsh statements or a pcs script. */
@@ -18,7 +19,7 @@ public final class ClusterFile {
           System.in, "standard input", defaultStatus, InstalledAgents::providersOf);
     }
     return file.toString().endsWith(".pcs")
-        ? new PcsScript(file, "pcs").run(defaultStatus)
+        ? new PcsScript(file, "pcs").run(defaultStatus, Console.standard()::warn)
         : ClusterReader.read(file, defaultStatus, InstalledAgents::providersOf);
   }
 }

@@ -4,6 +4,10 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
@@ -14,20 +18,27 @@ import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.common.DurableFile;
-import io.rulemaker.common.TemporaryDirectory;
+import io.rulemaker.common.process.ConfinedProgram;
+import io.rulemaker.fencing.FenceAgents;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Imports a script of pcs commands by running the installed {@code pcs -f} on a temporary CIB. No
- * shell is involved, and only commands that edit the CIB are run, so that importing a script never
- * changes this host or a running cluster.
+ * shell is involved, and only commands that edit the CIB are run, in confinement, so that importing
+ * a script never changes this host or a running cluster.
  *
  * @param pcs the name or path of the pcs program
  */
@@ -51,29 +62,52 @@ record PcsScript(Path script, String pcs) {
   private static final Pattern SKIPPED =
       Pattern.compile("pcs (status|host auth|cluster (auth|start|enable))( .*)?");
 
+  /** The options of pcs that neither name a file nor run an agent with the script's values. */
+  private static final Pattern PCS_OPTION =
+      Pattern.compile(
+          "--(force|disabled|no-default-ops|promoted|master|all|expired|autodelete|monitor|future"
+              + "|no-expire-check|(group|before|after)(=.*)?)");
+
+  private static final Pattern CRM_ATTRIBUTE_OPTION =
+      Pattern.compile(
+          "-[DGqz]*([dilnNPstv].*)?|--(delete|query|quiet|utilization"
+              + "|(default|id|lifetime|name|node|pattern|set-name|type|update)(=.*)?)");
+
+  /** Matches a word that is not an option: it has no leading hyphen, or it is a negative score. */
+  private static final Pattern ARGUMENT = Pattern.compile("(?is)(?!-).*|-([\\d.]+|inf(inity)?)");
+
+  private static final long TIMEOUT_MS = 120_000;
+  private static final long KILL_GRACE_MS = 1_000;
+
   /** The keywords that end the node list of {@code pcs cluster setup}. */
   private static final Set<String> COROSYNC_SECTIONS = Set.of("transport", "totem", "quorum");
 
   /** Runs the script and returns the resulting CIB. */
-  Element run(Status defaultStatus) throws CibException {
+  Element run(Status defaultStatus, Consumer<String> warnings) throws CibException {
     List<String> nodes = new ArrayList<>();
     List<Statement> edits = new ArrayList<>();
     for (Statement statement : statements()) {
       List<String> words = statement.words();
       String command = String.join(" ", words);
-      if (command.startsWith("pcs cluster setup ")) {
+      if (command.indexOf('\0') >= 0) {
+        throw invalid(statement, "expected a pcs command, but found a NUL character");
+      } else if (command.startsWith("pcs cluster setup ") && words.size() > 3) {
         nodes.addAll(nodesOfSetup(words.subList(3, words.size())));
-      } else if (EDITS_CIB.matcher(command).matches() && !namesFile(words)) {
+      } else if (EDITS_CIB.matcher(command).matches() && !statement.verb().contains(" ")) {
+        checkArguments(statement);
         edits.add(statement);
       } else if (!SKIPPED.matcher(command).matches()) {
-        throw invalid(statement, "expected a pcs command that only edits the CIB, without -f");
+        throw invalid(statement, "expected a pcs command that only edits the CIB");
       }
     }
-    try (TemporaryDirectory directory = new TemporaryDirectory()) {
-      Path cib = directory.file("cib.xml");
+    List<Path> programs = edits.stream().map(this::program).distinct().toList();
+    try (ConfinedProgram confinement = new ConfinedProgram(programs);
+        ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, confinement.wrapper())) {
+      Path cib = confinement.file("cib.xml");
       byte[] empty = CibWriter.write(emptyCib(nodes)).getBytes(StandardCharsets.UTF_8);
       DurableFile.write(cib, empty, DurableFile.Access.PRIVATE);
-      edits.forEach(edit -> execute(edit, cib));
+      edits.forEach(edit -> execute(edit, cib, processes));
+      confinement.gaps().forEach(gap -> warnings.accept("pcs is not fully confined. " + gap));
       return ClusterReader.read(cib, defaultStatus);
     } catch (IOException e) {
       throw AdminException.cannotWrite("a temporary CIB", e);
@@ -90,8 +124,34 @@ record PcsScript(Path script, String pcs) {
     }
   }
 
-  private static boolean namesFile(List<String> words) {
-    return words.stream().anyMatch(word -> word.startsWith("-f"));
+  private void checkArguments(Statement statement) {
+    Pattern known = statement.verb().equals("pcs") ? PCS_OPTION : CRM_ATTRIBUTE_OPTION;
+    List<String> arguments = new ArrayList<>();
+    String previous = "";
+    for (String word : statement.words()) {
+      if (!ARGUMENT.matcher(word).matches() && !known.matcher(word).matches()) {
+        throw invalid(
+            statement,
+            "expected a pcs command that only edits the CIB; remove the option '%s'"
+                .formatted(word.split("=", 2)[0]));
+      } else if (!word.startsWith("--") && !previous.matches("--(group|before|after)")) {
+        arguments.add(word);
+      }
+      previous = word;
+    }
+    if (String.join(" ", arguments).matches("(?s)pcs (resource|stonith) create .*")) {
+      // pcs runs whatever program the name leads to.
+      String agent =
+          arguments.size() > 4 && !arguments.get(3).startsWith("-") ? arguments.get(4) : "";
+      boolean fences = arguments.get(1).equals("stonith") || agent.matches("(?i)stonith:.*");
+      if (fences
+          ? !FenceAgents.isName(agent.replaceFirst("^stonith:", ""))
+          : !agent.matches("\\w[^/]*") || agent.contains(":.")) {
+        throw invalid(
+            statement,
+            "invalid agent '" + agent + "'; list the agents with 'rulemaker agent list'");
+      }
+    }
   }
 
   /** Returns the node names that follow the cluster name in a {@code cluster setup} command. */
@@ -115,30 +175,43 @@ record PcsScript(Path script, String pcs) {
     return cib;
   }
 
-  private void execute(Statement statement, Path cib) {
+  private Path program(Statement statement) {
+    String name = statement.verb().equals("pcs") ? pcs : "crm_attribute";
+    return Stream.of(searchPath().split(File.pathSeparator))
+        .map(directory -> Path.of(directory).resolve(name).toAbsolutePath())
+        .filter(AgentSettings::isProgram)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                UNAVAILABLE.exception(
+                    "Cannot import '%s': cannot run %s. Install it and add it to the PATH, or use a CIB or"
+                        + " a crmsh configuration.",
+                    script, statement.verb()));
+  }
+
+  private static String searchPath() {
+    return System.getenv().getOrDefault("PATH", "/usr/sbin:/usr/bin");
+  }
+
+  private void execute(Statement statement, Path cib, ProcessRunner processes) {
     List<String> words = new ArrayList<>(statement.words());
-    ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
-    builder.environment().keySet().removeAll(List.of("CIB_file", "CIB_shadow"));
+    words.set(0, program(statement).toString());
+    Map<String, String> environment =
+        new HashMap<>(Map.of("PATH", searchPath(), "LC_ALL", "C.UTF-8"));
     if (statement.verb().equals("pcs")) {
-      words.set(0, pcs);
       words.addAll(1, List.of("-f", cib.toString()));
     } else {
-      builder.environment().put("CIB_file", cib.toString());
+      environment.put("CIB_file", cib.toString());
     }
-    try {
-      Process process = builder.command(words).start();
-      process.getOutputStream().close();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.onExit().join().exitValue() != 0) {
-        throw invalid(statement, statement.verb() + " failed: " + output.strip());
-      }
-    } catch (IOException e) {
-      throw UNAVAILABLE.exception(
-          e,
-          "Cannot import '%s': cannot run %s. Install it and add it to the PATH, or use a CIB or"
-              + " a crmsh configuration.",
-          script,
-          statement.verb());
+    CompletableFuture<ProcessOutcome> done = new CompletableFuture<>();
+    processes.run(new ProcessSpec(words, environment, "", TIMEOUT_MS), done::complete);
+    ProcessOutcome outcome = done.join();
+    if (outcome.ending() == ProcessOutcome.Ending.TIMED_OUT) {
+      throw invalid(statement, statement.verb() + " timed out after " + TIMEOUT_MS / 1000 + " s");
+    } else if (!outcome.succeeded()) {
+      throw invalid(
+          statement,
+          statement.verb() + " failed: " + (outcome.output() + outcome.errors()).strip());
     }
   }
 

@@ -37,6 +37,11 @@ final class ReconnectingConnection implements LiveConnection {
     return current().isOnThisMachine();
   }
 
+  @Override
+  public boolean isOffline() {
+    return current().isOffline();
+  }
+
   private LiveConnection current() {
     if (current == null) {
       current = connector.get();

@@ -128,7 +128,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
     boolean terminal = System.console() != null && session.output.isText();
     while (!Thread.currentThread().isInterrupted()) {
       if (terminal) {
-        session.line(CLEAR_SCREEN);
+        session.output.console.out().println(CLEAR_SCREEN);
       }
       try {
         showOnce();

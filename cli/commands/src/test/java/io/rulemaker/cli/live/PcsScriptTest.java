@@ -36,7 +36,7 @@ class PcsScriptTest extends LiveConnectionTest {
 
   private AdminException failureWithoutPcs(String text) throws IOException {
     PcsScript script = new PcsScript(script(text), directory.resolve("missing").toString());
-    return assertThrows(AdminException.class, () -> script.run(Status.NONE));
+    return assertThrows(AdminException.class, () -> script.run(Status.NONE, warning -> {}));
   }
 
   @Test
@@ -86,11 +86,31 @@ class PcsScriptTest extends LiveConnectionTest {
         "pcs stonith fence n1",
         "pcs resource debug-start db",
         "pcs property set a=b -f other.xml",
+        "pcs resource create web nginx httpd=/bin/sh --agent-validation",
+        "pcs resource update web httpd=/bin/sh --agent-val",
+        "pcs property set a=b --corosync_conf=/etc/passwd",
+        "crm_attribute -n a -v b --output-to=/etc/passwd",
+        "'pcs property /../../bin/sh' file",
         "touch file"
       })
   void rejectsScriptWithSideEffectsBeforeRunningAnyCommand(String command) throws IOException {
     AdminException failure = failureWithoutPcs("pcs property set a=b\n" + command);
     assertTrue(failure.getMessage().contains("line 2: expected a pcs"), failure.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "stonith create power poweroff",
+        "stonith create --group fence_x power poweroff",
+        "stonith create -1 fence_x poweroff",
+        "resource create power stonith:poweroff --force",
+        "resource create power ocf:heartbeat:../../../../sbin/poweroff",
+        "resource create power ocf:..:poweroff"
+      })
+  void rejectsProgramsThatAreNotAgents(String command) throws IOException {
+    AdminException failure = failureWithoutPcs("pcs " + command);
+    assertTrue(failure.getMessage().contains("line 1: invalid agent"), failure.getMessage());
   }
 
   @Test

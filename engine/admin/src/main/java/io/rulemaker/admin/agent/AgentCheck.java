@@ -5,6 +5,7 @@ import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
@@ -22,11 +23,8 @@ import java.util.function.Consumer;
  * are only warnings, because other nodes may have different agents.
  */
 public final class AgentCheck {
-  /** The total time in milliseconds allowed for querying the agents of one change. */
-  private static final long TIMEOUT_MS = 10_000;
-
   private final InstalledAgents agents;
-  private final long deadlineNanos = System.nanoTime() + TIMEOUT_MS * 1_000_000;
+  private final long deadlineNanos;
   private final Map<AgentId, Optional<AgentMetadata>> known = new HashMap<>();
 
   /** Receives the reason why a resource could not be checked. */
@@ -34,6 +32,8 @@ public final class AgentCheck {
 
   private AgentCheck(InstalledAgents agents, Consumer<Problem> unchecked) {
     this.agents = agents;
+    // All agents together may take twice as long as one.
+    this.deadlineNanos = System.nanoTime() + 2 * agents.timeoutMs() * 1_000_000;
     this.unchecked = unchecked;
   }
 
@@ -49,6 +49,7 @@ public final class AgentCheck {
     List<Problem> problems = new ArrayList<>();
     AgentCheck check = new AgentCheck(agents, problems::add);
     changed.forEach(use -> check.check(use, problems));
+    check.reportGaps();
     return problems;
   }
 
@@ -59,13 +60,22 @@ public final class AgentCheck {
    */
   public static List<Problem> review(Element cib, Consumer<Problem> unchecked) {
     List<Problem> problems = new ArrayList<>();
-    try (InstalledAgents agents = InstalledAgents.standard()) {
+    try (InstalledAgents agents = InstalledAgents.confined()) {
       AgentCheck check = new AgentCheck(agents, unchecked);
       for (Element configuration : cib.children("configuration")) {
         AgentUse.of(configuration).forEach(use -> check.check(use, problems));
       }
+      check.reportGaps();
     }
     return problems;
+  }
+
+  private void reportGaps() {
+    for (String gap : agents.gaps()) {
+      unchecked.accept(
+          warning(
+              "agents are not fully confined. " + gap, "inspect untrusted files on another host"));
+    }
   }
 
   private void check(AgentUse use, List<Problem> problems) {
@@ -77,7 +87,9 @@ public final class AgentCheck {
           warning(
               "agent '%s' of resource '%s' is not installed on this node"
                   .formatted(use.agent(), use.resource()),
-              "install it on every node that may run the resource"));
+              use.agent().isFenceDevice() && !FenceAgents.isName(use.agent().type())
+                  ? "specify a fence agent, whose name begins with fence_"
+                  : "install it on every node that may run the resource"));
     } else if (agents.hasParameterMetadata(use.agent())) {
       BiConsumer<String, String> warn = (message, remedy) -> problems.add(warning(message, remedy));
       known

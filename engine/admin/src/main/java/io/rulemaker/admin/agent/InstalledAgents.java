@@ -6,9 +6,11 @@ import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.common.process.ConfinedProgram;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.GlueAgents;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +26,9 @@ public final class InstalledAgents implements AutoCloseable {
 
   private static final long METADATA_TIMEOUT_MS = 5_000;
 
+  /** How much longer agents may take in confinement, which starts a JVM for each of them. */
+  private static final int CONFINED_TIME_FACTOR = 4;
+
   private static final long KILL_GRACE_MS = 1_000;
 
   /** The supported agent classes. */
@@ -35,20 +40,54 @@ public final class InstalledAgents implements AutoCloseable {
 
   private final AgentSettings settings;
   private final Path fenceAgentDirectory;
-  private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
+  private final ConfinedProgram confinement;
+  private final long timeoutMs;
+  private final ProcessRunner processes;
   private final AgentMetadataSource scripts;
   private final FenceAgents fenceAgents;
 
   InstalledAgents(AgentSettings settings, Path fenceAgentDirectory) {
+    this(settings, fenceAgentDirectory, null);
+  }
+
+  private InstalledAgents(
+      AgentSettings settings, Path fenceAgentDirectory, ConfinedProgram confinement) {
+    this.confinement = confinement;
+    this.timeoutMs = METADATA_TIMEOUT_MS * (confinement == null ? 1 : CONFINED_TIME_FACTOR);
+    this.processes =
+        new ProcessRunner(KILL_GRACE_MS, confinement == null ? List.of() : confinement.wrapper());
     this.settings = settings;
     this.fenceAgentDirectory = fenceAgentDirectory;
-    this.scripts = AgentMetadataSource.forOcfAgents(settings, processes, METADATA_TIMEOUT_MS);
+    this.scripts = AgentMetadataSource.forOcfAgents(settings, processes, timeoutMs);
     this.fenceAgents = new FenceAgents(fenceAgentDirectory, processes);
   }
 
   /** Creates an instance that searches the default agent directories. */
   public static InstalledAgents standard() {
     return new InstalledAgents(AgentSettings.standard(), AgentSettings.FENCE_AGENTS);
+  }
+
+  /** Like {@link #standard}, for agents that an untrusted file selects. They run in confinement. */
+  public static InstalledAgents confined() {
+    AgentSettings settings = AgentSettings.standard();
+    try {
+      return new InstalledAgents(
+          settings,
+          AgentSettings.FENCE_AGENTS,
+          new ConfinedProgram(List.of(settings.ocfRoot(), AgentSettings.FENCE_AGENTS)));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create a temporary directory for agents", e);
+    }
+  }
+
+  /** Returns how long one agent may take to print its metadata, in ms. */
+  long timeoutMs() {
+    return timeoutMs;
+  }
+
+  /** Returns the protections that confined agents have lacked on this host. */
+  List<String> gaps() {
+    return confinement == null ? List.of() : confinement.gaps();
   }
 
   /** Returns the providers of OCF agents on this machine. */
@@ -131,7 +170,7 @@ public final class InstalledAgents implements AutoCloseable {
     CompletableFuture<AgentMetadata> answer =
         agent.standard().equals("stonith") ? fenceAgents.metadata(agent.type()) : scripts.of(agent);
     try {
-      return answer.get(METADATA_TIMEOUT_MS + KILL_GRACE_MS, TimeUnit.MILLISECONDS);
+      return answer.get(timeoutMs + KILL_GRACE_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw new MetadataException(e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
@@ -145,5 +184,12 @@ public final class InstalledAgents implements AutoCloseable {
   @Override
   public void close() {
     processes.close();
+    try {
+      if (confinement != null) {
+        confinement.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete the temporary directory of agents", e);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
+import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Runs one {@link Change} and provides its only access to the cluster. In a dry run, the connection
@@ -220,7 +222,12 @@ public final class ChangeContext {
 
   private void validate(Reply.State state, Element configuration, boolean thorough) {
     ChangeValidator validator = new ChangeValidator(state, analyzer, options.force(), this::warn);
-    validator.validate(configuration, thorough, connection.isOnThisMachine());
+    // Whoever applies a change lets its agents run as root. Inspecting one must be harmless.
+    Supplier<InstalledAgents> agents =
+        options.dryRun() || connection.isOffline()
+            ? InstalledAgents::confined
+            : InstalledAgents::standard;
+    validator.validate(configuration, thorough, connection.isOnThisMachine() ? agents : null);
     if (checksSchema) {
       validator.checkSchema(configuration);
     }

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Validates a new configuration before it is sent. Only new errors block a change, so that an
@@ -41,9 +42,9 @@ record ChangeValidator(
    * Throws {@link AdminException} if the configuration introduces errors.
    *
    * @param thorough whether to also run the slow checks of agents and policies
-   * @param local whether the member's agents are on this machine and can be inspected
+   * @param installed opens the member's agents; null if they are not on this machine
    */
-  void validate(Element configuration, boolean thorough, boolean local) {
+  void validate(Element configuration, boolean thorough, Supplier<InstalledAgents> installed) {
     Element changed = proposed(configuration);
     boolean watchdogs = watchdog(changed).isEnabled();
     boolean fences = ClusterProperties.of(changed, Cibs.nowSeconds()).fencingEnabled();
@@ -67,8 +68,8 @@ record ChangeValidator(
     if (!errors.isEmpty()) {
       throw rejected(summary(errors));
     }
-    if (thorough && local) {
-      try (InstalledAgents agents = InstalledAgents.standard()) {
+    if (thorough && installed != null) {
+      try (InstalledAgents agents = installed.get()) {
         AgentCheck.problems(agents, state.cib().child("configuration"), configuration)
             .forEach(problem -> warnings.accept(problem.toString()));
       }

@@ -25,7 +25,7 @@ public record RemoteChangeValidator(Reply.State state, Command.ChangeConfigurati
               .formatted(change.expected(), current));
     }
     new ChangeValidator(state, Analyzer.IN_PROCESS, false, warning -> {})
-        .validate(change.configuration(), /* thorough= */ true, /* local= */ false);
+        .validate(change.configuration(), /* thorough= */ true, /* installed= */ null);
     return null;
   }
 }

@@ -42,4 +42,9 @@ public abstract class CibBackedCluster implements LiveConnection {
         Reply.Kind.INVALID,
         "This operation requires a running cluster and cannot be applied to " + name + ".");
   }
+
+  @Override
+  public boolean isOffline() {
+    return true;
+  }
 }

@@ -51,4 +51,9 @@ public interface LiveConnection extends AutoCloseable {
 
   @Override
   default void close() {}
+
+  /** Returns whether a stored CIB answers the commands, and not a running cluster. */
+  default boolean isOffline() {
+    return false;
+  }
 }

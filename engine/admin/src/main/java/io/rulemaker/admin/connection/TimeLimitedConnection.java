@@ -43,4 +43,9 @@ public record TimeLimitedConnection(LiveConnection connection, Duration limit)
   public boolean isOnThisMachine() {
     return connection.isOnThisMachine();
   }
+
+  @Override
+  public boolean isOffline() {
+    return connection.isOffline();
+  }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.agents.AgentSettings;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the warnings about agents, using real agent scripts. */
 @Timeout(60)
@@ -121,6 +123,15 @@ class AgentCheckTest {
       text.append("<nvpair id=\"%1$s-%2$s\" name=\"%2$s\" value=\"v\"/>".formatted(id, name));
     }
     return text.append("</instance_attributes></primitive>").toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"poweroff", "fence_virtd", "../sbin/fence_other"})
+  void neverRunsProgramThatIsNoFenceAgent(String name) throws Exception {
+    Path mark = directory.resolve("ran");
+    program(directory.resolve("sbin").resolve(name), "touch " + mark + "\n");
+    assertEquals(1, findingsFor("", primitive("p", "stonith:" + name)).size());
+    assertFalse(Files.exists(mark));
   }
 
   @Test

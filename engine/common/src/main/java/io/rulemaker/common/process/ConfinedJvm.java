@@ -171,6 +171,16 @@ public final class ConfinedJvm {
 
   /** Returns the command line of a JVM that confines itself and then executes {@code command}. */
   private List<String> confining(List<String> command) {
+    List<String> confining = firstStage(Confinement.class);
+    Stream.of(heapMb + NON_HEAP_MB, cpuLimitSeconds, niceness)
+        .forEach(number -> confining.add(number.toString()));
+    confining.add(joined(Stream.concat(classPath(), readable.stream())));
+    confining.addAll(command);
+    return confining;
+  }
+
+  /** Returns the command line, without arguments, of a small JVM that can call the C library. */
+  static List<String> firstStage(Class<?> main) {
     List<String> confining = new ArrayList<>(List.of(JAVA));
     confining.addAll(COMMON_OPTIONS);
     confining.addAll(List.of("-Xmx32m", "-XX:TieredStopAtLevel=1"));
@@ -186,11 +196,7 @@ public final class ConfinedJvm {
     confining.add("-Djna.platform.library.path=/usr/lib");
     // Opening every jar on the class path would take a quarter of this JVM's CPU time.
     String needed = joined(Stream.of(Confinement.class, Native.class).map(ConfinedJvm::location));
-    confining.addAll(List.of("-cp", needed, Confinement.class.getName()));
-    Stream.of(heapMb + NON_HEAP_MB, cpuLimitSeconds, niceness)
-        .forEach(number -> confining.add(number.toString()));
-    confining.add(joined(Stream.concat(classPath(), readable.stream())));
-    confining.addAll(command);
+    confining.addAll(List.of("-cp", needed, main.getName()));
     return confining;
   }
 
@@ -228,7 +234,7 @@ public final class ConfinedJvm {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
-  private static String joined(Stream<Path> paths) {
+  static String joined(Stream<Path> paths) {
     return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 

@@ -39,10 +39,7 @@ record Confinement(LibC libc) {
   public static void main(String[] arguments) throws IOException {
     LibC libc;
     try {
-      if (!Platform.isLinux() || !Platform.is64Bit()) {
-        throw new UnsatisfiedLinkError("it requires 64-bit Linux");
-      }
-      libc = Native.load(null, LibC.class);
+      libc = loadLibC();
     } catch (LinkageError e) {
       report("The process is not confined at all", e);
       System.out.println(UNAVAILABLE);
@@ -51,16 +48,23 @@ record Confinement(LibC libc) {
     Confinement confinement = new Confinement(libc);
     confinement.limit(Long.parseLong(arguments[0]), Long.parseLong(arguments[1]));
     libc.nice(Integer.parseInt(arguments[2]));
-    confinement.restrict(
-        Stream.of(arguments[3].split(File.pathSeparator))
-            .map(Path::of)
-            .filter(Files::exists)
-            .toList());
+    confinement.restrict(existing(arguments[3]), null);
     System.out.println(CONFINED);
     libc.execv(arguments[4], Arrays.copyOfRange(arguments, 4, arguments.length));
   }
 
-  private void limit(long memoryMb, long cpuSeconds) {
+  static LibC loadLibC() {
+    if (!Platform.isLinux() || !Platform.is64Bit()) {
+      throw new UnsatisfiedLinkError("it requires 64-bit Linux");
+    }
+    return Native.load(null, LibC.class);
+  }
+
+  static List<Path> existing(String paths) {
+    return Stream.of(paths.split(File.pathSeparator)).map(Path::of).filter(Files::exists).toList();
+  }
+
+  void limit(long memoryMb, long cpuSeconds) {
     lower(RLIMIT_CORE, 0, 0);
     lower(RLIMIT_DATA, memoryMb << 20, memoryMb << 20);
     if (cpuSeconds > 0) {
@@ -85,15 +89,25 @@ record Confinement(LibC libc) {
     }
   }
 
-  private void restrict(List<Path> readable) throws IOException {
-    SystemCallFilter filter = new SystemCallFilter(libc);
-    Privileges privileges = new Privileges(libc, readable);
+  /**
+   * Restricts the calling thread.
+   *
+   * @param writable the directory of a {@link ConfinedProgram}; null for a JVM
+   */
+  void restrict(List<Path> readable, Path writable) throws IOException {
+    SystemCallFilter filter = new SystemCallFilter(libc, writable != null);
+    Privileges privileges = new Privileges(libc, readable, writable);
     libc.prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L);
     try {
-      new Landlock(libc).allowOnly(readable);
+      if (writable == null) {
+        new Landlock(libc).allowOnly(readable);
+      } else {
+        new Landlock(libc).allowPrograms(readable, writable);
+      }
     } catch (LastErrorException e) {
       report(
-          "The process can read other files, because Landlock (Linux 5.13 or later) is unavailable",
+          "The process can %s other files, because Landlock (Linux 5.13 or later) is unavailable"
+              .formatted(writable == null ? "read" : "read and write"),
           e);
     }
     try {

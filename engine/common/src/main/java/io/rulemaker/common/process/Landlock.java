@@ -7,7 +7,9 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Restricts the files that the calling thread can open, as described in landlock(7). */
@@ -18,6 +20,7 @@ record Landlock(LibC libc) {
   private static final long RULE_PATH_BENEATH = 1;
 
   private static final long EXECUTE = 1;
+  private static final long WRITE_FILE = 1 << 1;
   private static final long READ_FILE = 1 << 2;
   private static final long READ_DIRECTORY = 1 << 3;
 
@@ -48,13 +51,25 @@ record Landlock(LibC libc) {
    * @throws LastErrorException if the kernel does not offer Landlock
    */
   void allowOnly(List<Path> readable) throws IOException {
+    Map<Path, Long> rights = new HashMap<>();
+    readable.forEach(path -> rights.put(path, READ_FILE));
+    runtime().forEach(path -> rights.put(path, READ_FILE | EXECUTE));
+    restrict(rights);
+  }
+
+  /** Like {@link #allowOnly}, but also allows executing the paths, and writing in one directory. */
+  void allowPrograms(List<Path> executable, Path writable) throws IOException {
+    Map<Path, Long> rights = new HashMap<>();
+    Stream.concat(executable.stream(), runtime().stream())
+        .forEach(path -> rights.put(path, READ_FILE | EXECUTE));
+    rights.put(Path.of("/dev/null"), READ_FILE | WRITE_FILE);
+    rights.put(writable, ALL_RIGHTS & ~EXECUTE);
+    restrict(rights);
+  }
+
+  private void restrict(Map<Path, Long> rights) {
     long ruleset = libc.syscall(CREATE_RULESET, new long[] {ALL_RIGHTS}, (long) Long.BYTES, 0L);
-    for (Path path : runtime()) {
-      allow(ruleset, path, READ_FILE | EXECUTE);
-    }
-    for (Path path : readable) {
-      allow(ruleset, path, READ_FILE);
-    }
+    rights.forEach((path, allowed) -> allow(ruleset, path, allowed));
     libc.syscall(RESTRICT_SELF, ruleset, 0L);
     libc.close((int) ruleset);
   }

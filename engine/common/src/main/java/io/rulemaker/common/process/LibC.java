@@ -35,5 +35,11 @@ interface LibC extends Library {
 
   int capset(int[] header, int[] sets) throws LastErrorException;
 
+  int chown(String path, int user, int group) throws LastErrorException;
+
+  int chdir(String path) throws LastErrorException;
+
+  int setenv(String name, String value, int overwrite) throws LastErrorException;
+
   int execv(String program, String[] arguments) throws LastErrorException;
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Drops the capabilities of the calling thread and, if it runs as root, changes its user. */
 final class Privileges {
@@ -25,16 +26,22 @@ final class Privileges {
   private static final long PR_CAP_AMBIENT_RAISE = 2;
 
   private final LibC libc;
+  private final Path writable;
   private final boolean programIsPublic;
 
-  /** Prepares to drop all privileges that are not needed to read the given paths. */
-  Privileges(LibC libc, List<Path> readable) throws IOException {
+  /**
+   * Prepares to drop all privileges that are not needed to read the given paths.
+   *
+   * @param writable a directory that the new user will own, with its files; may be null
+   */
+  Privileges(LibC libc, List<Path> readable, Path writable) throws IOException {
     this.libc = libc;
+    this.writable = writable;
     boolean isPublic = isPublic(Path.of(System.getProperty("java.home")));
     for (Path path : readable) {
       isPublic &= isPublic(path);
     }
-    this.programIsPublic = isPublic;
+    this.programIsPublic = isPublic && (writable == null || isPublic(writable.getParent()));
   }
 
   private static boolean isPublic(Path path) throws IOException {
@@ -52,9 +59,14 @@ final class Privileges {
    *
    * @throws LastErrorException if the thread still runs as root, though without capabilities
    */
-  void drop() {
+  void drop() throws IOException {
     int kept = 0;
     try {
+      if (libc.geteuid() == 0 && writable != null) {
+        try (Stream<Path> files = Files.walk(writable)) {
+          files.forEach(file -> libc.chown(file.toString(), UNPRIVILEGED_ID, UNPRIVILEGED_ID));
+        }
+      }
       if (libc.geteuid() == 0 && programIsPublic) {
         changeUser();
       } else if (libc.geteuid() == 0) {

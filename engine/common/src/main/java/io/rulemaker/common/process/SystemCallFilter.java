@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Limits the calling thread to the system calls in {@code system-calls.txt}, with a filter as
  * described in seccomp(2). No call in the list reaches the network, changes a file or affects
- * another process.
+ * another process. Programs other than a JVM may also use those in {@code program-calls.txt}.
  */
 final class SystemCallFilter {
   private static final List<String> ARCHITECTURES = List.of("x86-64", "aarch64");
@@ -42,14 +42,27 @@ final class SystemCallFilter {
   private static final int WRITE_FLAGS = 0x1 | 0x2 | 0x40 | 0x200;
 
   private static final int CLONE_THREAD = 0x10000;
+  private static final int CLONE_NAMESPACES = 0x7E020000;
+  private static final int O_ACCMODE = 0x3;
+  private static final int O_TRUNC = 0x200;
+  private static final int F_DUPFD_CLOEXEC = 1030;
+  private static final int TCGETS = 0x5401;
   private static final int FIONREAD = 0x541B;
+  private static final int FIONCLEX = 0x5450;
+  private static final int FIOCLEX = 0x5451;
   private static final int ALL_BITS = -1;
 
   private final LibC libc;
   private final int architecture = ARCHITECTURES.indexOf(Platform.ARCH);
-  private final List<String> calls = BundledFiles.rows(SystemCallFilter.class, "system-calls.txt");
+  private final List<String> calls =
+      new ArrayList<>(BundledFiles.rows(SystemCallFilter.class, "system-calls.txt"));
+  private final boolean forPrograms;
 
-  SystemCallFilter(LibC libc) {
+  SystemCallFilter(LibC libc, boolean forPrograms) {
+    this.forPrograms = forPrograms;
+    if (forPrograms) {
+      calls.addAll(BundledFiles.rows(SystemCallFilter.class, "program-calls.txt"));
+    }
     this.libc = libc;
   }
 
@@ -92,16 +105,27 @@ final class SystemCallFilter {
 
   private List<Long> verdict(String call) {
     return switch (call) {
-      case "open" -> allowIf(1, WRITE_FLAGS, 0);
-      case "openat" -> allowIf(2, WRITE_FLAGS, 0);
-      case "clone" -> allowIf(0, CLONE_THREAD, CLONE_THREAD);
+      case "open" -> allowOpen(1);
+      case "openat" -> allowOpen(2);
+      case "clone" ->
+          forPrograms ? allowIf(0, CLONE_NAMESPACES, 0) : allowIf(0, CLONE_THREAD, CLONE_THREAD);
       case "tgkill" -> allowIf(0, ALL_BITS, libc.getpid());
       case "prlimit64" -> allowIf(0, ALL_BITS, 0);
-      case "ioctl" -> allowIf(1, ALL_BITS, FIONREAD);
+      case "ioctl" ->
+          forPrograms
+              ? allowIf(1, ALL_BITS, FIONREAD, TCGETS, FIONCLEX, FIOCLEX)
+              : allowIf(1, ALL_BITS, FIONREAD);
       // Allow only F_DUPFD and getting or setting flags. Other commands can lock or send signals.
-      case "fcntl" -> allowIf(1, ALL_BITS, 0, 1, 2, 3, 4);
+      case "fcntl" -> allowIf(1, ALL_BITS, 0, 1, 2, 3, 4, F_DUPFD_CLOEXEC);
       default -> List.of(ALLOW);
     };
+  }
+
+  /** Landlock decides where a program writes, but would let it truncate a file that it can read. */
+  private List<Long> allowOpen(int flags) {
+    return forPrograms
+        ? allowIf(flags, O_ACCMODE | O_TRUNC, 0, 1, 2, O_TRUNC | 1, O_TRUNC | 2)
+        : allowIf(flags, WRITE_FLAGS, 0);
   }
 
   /** Allows a call only if the masked low 32 bits of an argument have one of the given values. */

@@ -3,6 +3,7 @@ package io.rulemaker.node.tools;
 import static io.rulemaker.transport.identity.Bytes.utf8;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.common.TerminalText;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.tools.common.CallingProcess;
 import java.io.BufferedOutputStream;
@@ -152,7 +153,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   @Override
   public void printError(String text) {
-    send('E', utf8(text));
+    send('E', utf8(TerminalText.printable(text)));
   }
 
   @Override

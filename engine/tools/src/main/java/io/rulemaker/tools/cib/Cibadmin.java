@@ -195,7 +195,7 @@ public final class Cibadmin extends Tool {
   private void query(Element cib) {
     List<Element> matches = require(cib);
     if (options.accessStyle != null) {
-      output.print(
+      output.printControl(
           AccessReport.render(
               CibXml.withoutComments(matches.get(0)), options.user, options.accessStyle));
     } else if (options.paths && options.xpath != null) {

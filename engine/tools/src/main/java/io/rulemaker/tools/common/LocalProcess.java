@@ -2,6 +2,7 @@ package io.rulemaker.tools.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.common.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -59,7 +60,7 @@ public record LocalProcess(
 
   @Override
   public void printError(String text) {
-    err.writeBytes(text.getBytes(UTF_8));
+    err.writeBytes(TerminalText.printable(text).getBytes(UTF_8));
     err.flush();
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.common.IoErrors;
+import io.rulemaker.common.TerminalText;
 import io.rulemaker.common.Version;
 import io.rulemaker.scheduler.model.LocalTime;
 import java.io.IOException;
@@ -67,10 +68,19 @@ public final class ToolOutput {
     return format == Format.XML;
   }
 
-  /** Prints text as it is, if the format is text. */
+  /** Prints text without a line break, if the format is text. */
   public void print(String text) {
     if (format == Format.TEXT) {
       write(text);
+    }
+  }
+
+  /** Like {@link #print}, but does not escape control characters. For the tool's own sequences. */
+  public void printControl(String text) {
+    if (format == Format.TEXT && file == null) {
+      call.process().print(text);
+    } else {
+      print(text);
     }
   }
 
@@ -131,7 +141,7 @@ public final class ToolOutput {
 
   private void write(String text) {
     if (file == null) {
-      call.process().print(text);
+      call.process().print(TerminalText.printable(text));
     } else {
       fileContent.append(text);
     }

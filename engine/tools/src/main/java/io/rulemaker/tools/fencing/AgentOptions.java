@@ -5,6 +5,7 @@ import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.XmlNode;
+import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.tools.common.Agents;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
@@ -88,7 +89,7 @@ final class AgentOptions {
   }
 
   private Path program(CallingProcess caller) {
-    if (agent == null || !agent.matches("fence_[\\w.-]+")) {
+    if (agent == null || !agent.startsWith("fence_") || !FenceAgents.isName(agent)) {
       throw ExitStatus.USAGE.exception("Specify a fence_* agent with --agent");
     }
     caller.requireOwnProcess();

@@ -174,7 +174,7 @@ public final class CrmMon extends Tool {
     call.process().requireOwnProcess();
     try {
       while (true) {
-        output.print(CLEAR_SCREEN);
+        output.printControl(CLEAR_SCREEN);
         show(admin, sections);
         Thread.sleep(intervalMs);
       }

@@ -1,0 +1,84 @@
+package io.rulemaker.scenarios;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.rules.PolicySource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Checks the files outside its directory that a scenario or a project refers to. Syntax errors
+ * quote their input, so someone else's scenario could otherwise copy any file into the results.
+ */
+public final class ForeignFiles {
+  private static final Pattern DRL =
+      Pattern.compile("(?m)^[ \\t]*+(package|import|rule|declare)\\s");
+
+  private ForeignFiles() {}
+
+  /**
+   * Returns whether a path leads out of a directory or to a hidden file in it, following symbolic
+   * links. A missing file is not foreign, so that its reader reports it.
+   */
+  public static boolean isForeign(Path file, Path directory) {
+    try {
+      Path relative = directory.toRealPath().relativize(file.toRealPath());
+      return ("/" + relative).contains("/.");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether a file is a policy by its real name and its content. It may have errors. */
+  public static boolean isPolicy(Path file) {
+    try {
+      return PolicySource.isPolicyFile(file.toRealPath())
+          && Files.isRegularFile(file)
+          && (Files.size(file) == 0 || DRL.matcher(Files.readString(file)).find());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns the error for a policy, or a directory of policies, that a scenario must not read. */
+  static Optional<String> policyProblem(Path path, Path directory) {
+    List<Path> files = List.of(path);
+    if (Files.isDirectory(path)) {
+      try (Stream<Path> entries = Files.list(path)) {
+        files = entries.filter(PolicySource::isPolicyFile).toList();
+      } catch (IOException e) {
+        return Optional.empty(); // Its reader reports that.
+      }
+    }
+    return files.stream()
+        .filter(file -> isForeign(file, directory) && !isPolicy(file))
+        .findFirst()
+        .map(file -> problem(file, "a policy (.drl)", "policy check"));
+  }
+
+  /** Returns the error for a configuration file that a scenario must not read. */
+  static Optional<String> configurationProblem(Path file, Path directory) {
+    return isForeign(file, directory) && !isConfiguration(file)
+        ? Optional.of(problem(file, "a valid configuration", "verify -x"))
+        : Optional.empty();
+  }
+
+  private static boolean isConfiguration(Path file) {
+    try {
+      return Files.isRegularFile(file)
+          && ClusterReader.read(file, ClusterReader.Status.NONE) != null;
+    } catch (CibException e) {
+      return false;
+    }
+  }
+
+  private static String problem(Path file, String expected, String command) {
+    return "'%s' is hidden or outside the scenario's directory, and is not %s; correct the path, or run 'rulemaker %s' on the file for details"
+        .formatted(file, expected, command);
+  }
+}
