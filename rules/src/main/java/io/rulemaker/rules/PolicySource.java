@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,11 @@ import java.util.stream.Stream;
  */
 public record PolicySource(String file, String text) {
   private static final int DIGEST_BYTES = 8;
+
+  /** Matches a string (group 1) or a comment. The text need not be valid DRL. */
+  private static final Pattern STRING_OR_COMMENT =
+      Pattern.compile(
+          "(\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+')|//[^\n]*+|/\\*(?s:.*?)(?:\\*/|\\z)");
 
   /** Returns the file name without its directory, which identifies the policy in a cluster. */
   public String name() {
@@ -36,6 +42,16 @@ public record PolicySource(String file, String text) {
     return Stream.concat(
             loaded.stream().filter(each -> !replaces(files, each.file)), files.stream())
         .toList();
+  }
+
+  /** Returns the policy without its comments. Line numbers stay the same. */
+  public PolicySource withoutComments() {
+    return new PolicySource(
+        file,
+        STRING_OR_COMMENT
+            .matcher(text)
+            .replaceAll(
+                match -> match.group(1) != null ? "$0" : match.group().replaceAll("[^\n]+", " ")));
   }
 
   /** Returns a short digest of the text, in hexadecimal. */

@@ -3,10 +3,11 @@ package io.rulemaker.cli;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.ExploreReport.Failure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.common.OutputFile;
+import io.rulemaker.common.DurableFile;
 import io.rulemaker.scenarios.explore.Explorer;
 import io.rulemaker.scenarios.explore.Finding;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,9 @@ final class ExploreProgress implements Explorer.Progress {
           n++) {
         file = directory.resolve(name + "-" + n + ".yaml");
       }
-      OutputFile.write(file, finding.scenario());
+      // The scenario contains the configuration, with its passwords.
+      DurableFile.write(
+          file, finding.scenario().getBytes(StandardCharsets.UTF_8), DurableFile.Access.PRIVATE);
       return file;
     } catch (IOException e) {
       throw AdminException.cannotWrite(file, e);

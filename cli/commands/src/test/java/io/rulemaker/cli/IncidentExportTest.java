@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.common.Pseudonyms;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.CibWriter;
@@ -12,6 +13,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.diagnostics.IncidentJournal;
@@ -37,6 +39,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,31 +47,47 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records incidents of a simulated cluster as a member does, and replays the records. */
 class IncidentExportTest {
+  /** Stands in every field that neither the scheduler nor a policy reads. */
+  private static final String MARKER = "m" + UUID.randomUUID();
+
   private static final String CLUSTER =
       """
-      node 1: n1
+      node 1: n1 description=MARKER attributes owner=MARKER-1 rack=a
       node 2: n2
       node 3: n3
-      primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3" password=hunter22
-      primitive app Dummy params passwd=sesame99 op monitor interval=10s
+      primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3" password=hunter22 ip=MARKER-2
+      primitive app Dummy description=MARKER params passwd=sesame99 fake=MARKER-3 name=MARKER rack=a \
+        meta note=MARKER description=MARKER op monitor interval=10s description=MARKER \
+        op reload note=MARKER
+      primitive link ocf:pacemaker:ping params host_list="MARKER-4 MARKER-5" name=reach options=MARKER
+      clone links link description=MARKER
+      location connected app rule -inf: reach lt 2
+      location rack app rule 10: rack eq {rack}
+      alert mail "/MARKER" attributes subject=MARKER meta note=MARKER to "MARKER@example.org"
+      role reader description=MARKER read xpath:"//MARKER"
+      property cluster-name=MARKER note=MARKER
+      op_defaults note=MARKER
       primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted \
         op monitor interval=11s role=Unpromoted
       clone db-clone db meta promotable=true
       location home app 100: n2
-      rsc_defaults resource-stickiness=1
-      """;
+      rsc_defaults resource-stickiness=1 note=MARKER
+      """
+          .replace("MARKER", MARKER);
 
   private static final String POLICY =
       """
       import io.rulemaker.rules.fact.*;
       import io.rulemaker.rules.place.*;
-      rule "app needs a license"
+      // Ask MARKER for a license.
+      rule "app needs a license" /* "MARKER" */
       when
         ClusterNode( $n : name )
         not NodeAttribute( node == $n, name == "seats", Integer.parseInt( value ) > 0 )
       then insertLogical( new NodeBan( "app", $n, "" ) );
       end
-      """;
+      """
+          .replace("MARKER", MARKER);
 
   @TempDir Path directory;
   private final IncidentJournal journal = new IncidentJournal();
@@ -154,18 +173,23 @@ class IncidentExportTest {
         "service-fails: app",
         "service-fails: {resource: db, node: n1}",
         "operation-hangs: {resource: app, operation: monitor}",
-        "operation-fails: {resource: app, operation: stop, reason: bad sesame99}, move: app",
+        "operation-fails: {resource: app, operation: stop, reason: bad sesame99 MARKER}, move: app",
         "operation-fails: {resource: app, operation: start, node: n2}, service-fails: app, cleanup: all",
         "operation-fails: {resource: db, operation: stop, node: n1}, standby: n1",
+        "parameters: {resource: app, set: {fake: MARKER-6}}, attribute: {node: n3, name: note, value: MARKER}, node-lost: n2",
         "node-leaves: n3, standby: [n1, n2]",
         "configure: licensed.xml, wait: 1min, attribute: {node: n3, name: seats, value: 1}"
       })
   void exportReplaysWithSameActionsAndWithoutSecrets(String steps) throws Exception {
-    List<String> original = record(steps);
+    List<String> original = record(steps.replace("MARKER", MARKER));
     Incident incident = IncidentFinder.in(timeline.build().until(cluster.time().nowMs())).get(0);
-    Map<String, String> files = journal.export(incident).orElseThrow().files();
+    IncidentExport withValues = journal.export(incident).orElseThrow();
+    assertTrue(withValues.files().get("cluster.xml").contains(MARKER));
+    assertFalse(withValues.toString().matches("(?s).*(hunter22|sesame99).*"));
+    Map<String, String> files = Pseudonyms.apply(withValues).files();
     for (Map.Entry<String, String> file : files.entrySet()) {
       assertFalse(file.getValue().matches("(?s).*(hunter22|sesame99).*"), file.getKey());
+      assertFalse(file.getValue().contains(MARKER), file::toString);
       Files.createDirectories(directory.resolve(file.getKey()).getParent());
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }

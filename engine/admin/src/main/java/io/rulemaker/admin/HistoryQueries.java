@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.ConfigurationText;
+import io.rulemaker.admin.common.Pseudonyms;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.IncidentExport;
@@ -74,10 +75,15 @@ public final class HistoryQueries {
     return ask(new Command.GetIncidents(id), Incidents.class);
   }
 
-  /** Returns the files of a scenario that reproduces an incident. Requires the operator role. */
-  public IncidentExport export(String id) {
+  /**
+   * Returns the files of a scenario that reproduces an incident. Requires the operator role.
+   *
+   * @param keepValues whether to hide only the recognized secrets, and not use {@link Pseudonyms}
+   */
+  public IncidentExport export(String id, boolean keepValues) {
     caller.requireOperator();
-    return ask(new Command.GetIncidents(id, true), IncidentExport.class);
+    IncidentExport export = ask(new Command.GetIncidents(id, true), IncidentExport.class);
+    return keepValues ? export : Pseudonyms.apply(export);
   }
 
   private <T> T ask(Command.GetIncidents request, Class<T> type) {

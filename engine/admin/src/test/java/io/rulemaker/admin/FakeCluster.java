@@ -270,7 +270,10 @@ public final class FakeCluster implements LiveConnection {
       receivedCommands.remove(command);
       return cmd.incident() == null || cmd.incident().equals(account.incidents().get(0).id())
           ? new Reply.Analyzed(
-              cmd.export() ? new IncidentExport(Map.of("scenario.yaml", "")) : account)
+              cmd.export()
+                  ? new IncidentExport(
+                      Map.of("scenario.yaml", "title: n3 was lost\nstart: 2026-11-18T11:07:40Z\n"))
+                  : account)
           : new Reply.Refused(Reply.Kind.INVALID, "there is no such incident");
     }
     if (command instanceof Command.GetVersions cmd) {

@@ -1,8 +1,11 @@
 package io.rulemaker.cli.console;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.common.OutputFile;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +18,12 @@ public final class NewFiles {
 
   /** Writes texts by their relative paths, and lists the files. Writes nothing if any exists. */
   public static void write(Output output, Path directory, Map<String, String> texts) {
+    write(output, directory, texts, Access.PRESERVED);
+  }
+
+  /** Also sets the access to the files. The new directories of private files are private too. */
+  public static void write(
+      Output output, Path directory, Map<String, String> texts, Access access) {
     Map<Path, String> files = new TreeMap<>();
     texts.forEach((name, text) -> files.put(directory.resolve(name).normalize(), text));
     for (Path file : files.keySet()) {
@@ -30,8 +39,12 @@ public final class NewFiles {
     files.forEach(
         (file, text) -> {
           try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            OutputFile.write(file, text);
+            Path parent = file.toAbsolutePath().getParent();
+            if (access == Access.PRIVATE) {
+              DurableFile.createDirectories(parent, PrivateFiles.DIRECTORY_PERMISSIONS);
+            }
+            Files.createDirectories(parent);
+            DurableFile.write(file, text.getBytes(StandardCharsets.UTF_8), access);
           } catch (IOException e) {
             throw AdminException.cannotWrite(file, e);
           }

@@ -6,6 +6,7 @@ import static io.rulemaker.controller.report.Incident.seconds;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.NewFiles;
 import io.rulemaker.cli.console.Program;
+import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
       name = "export",
       description =
           "Write an incident as a scenario for 'rulemaker replay'. The directory also contains the"
-              + " configuration without secrets, and the policies.")
+              + " configuration and the policies. Values that affect no decision are replaced with pseudonyms.")
   static void export(
       @Mixin LiveSession session,
       @Parameters(
@@ -83,12 +84,21 @@ public final class IncidentCommand extends ClusterQueryCommand {
               names = {"-o", "--out"},
               paramLabel = "DIRECTORY",
               description = "Directory to write (default: incident-ID).")
-          Path out) {
+          Path out,
+      @Option(
+              names = "--keep-values",
+              description =
+                  "Keep values, descriptions and comments. Only recognized secrets are redacted.")
+          boolean keepValues) {
     session.output.rejectXml();
     Incident incident = find(session, id);
     String found = incident.id();
     Path directory = out == null ? Path.of("incident-" + found.replace(":", "")) : out;
-    NewFiles.write(session.output, directory, session.admin().history().export(found).files());
+    NewFiles.write(
+        session.output,
+        directory,
+        session.admin().history().export(found, keepValues).files(),
+        Access.PRIVATE);
     session.output.progress("Exported incident " + found + ": " + incident.summary());
     session.output.progress("Replay it with: " + Program.NAME + " replay " + directory);
   }

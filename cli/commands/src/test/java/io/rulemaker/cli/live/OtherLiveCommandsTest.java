@@ -21,7 +21,9 @@ import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -333,6 +335,16 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
   void namesTheExportedIncident(@TempDir Path out) {
     ok("incident", "export", "--out", out.toString());
     assertTrue(output.contains("Exported incident 2026-11-18T11:07:40Z: n3 was lost"), output);
+  }
+
+  @Test
+  void exportIsPrivate(@TempDir Path parent) throws IOException {
+    Path out = parent.resolve("export");
+    ok("incident", "export", "--keep-values", "--out", out.toString());
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(out)));
+    assertEquals(
+        "rw-------",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(out.resolve("scenario.yaml"))));
   }
 
   @Test

@@ -4,8 +4,9 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.SecretReference;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -13,12 +14,6 @@ import java.util.Set;
  * has been collected from any input, it is redacted wherever else it appears.
  */
 public final class Secrets {
-  /**
-   * The parameter digests to remove from a CIB. An attacker could use a digest to verify a guessed
-   * password.
-   */
-  private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
-
   private final Set<String> names = new HashSet<>();
   private final Redactor redactor = new Redactor();
 
@@ -84,21 +79,33 @@ public final class Secrets {
     return redactor.withoutKnownValues(text);
   }
 
-  /** Returns the CIB as XML with secrets redacted and digests removed. */
+  /** Returns the CIB as XML for a report: {@link #redacted}, and without its free text. */
   public String without(Element cib) {
-    return CibWriter.write(redacted(cib));
+    Element bare = cib.copy();
+    ConfiguredPolicies.removeComments(bare);
+    bare.walk(
+        element -> {
+          element.removeChildren(Element::isComment);
+          if (element.has("description")) {
+            element.set("description", Redactor.HIDDEN);
+          }
+          if (element.has("value")
+              && (element.is("recipient") || "description".equals(element.get("name")))) {
+            element.set("value", Redactor.HIDDEN);
+          }
+        });
+    return CibWriter.write(redacted(bare));
   }
 
   /** Returns a copy of the CIB with secrets redacted and digests removed. */
   public Element redacted(Element cib) {
     Element clean = cib.copy();
+    StatusDocument.removeDigests(clean);
     clean.walk(
         element -> {
           if (isSecret(element)) {
             element.set("value", Redactor.HIDDEN);
           }
-          DIGESTS.forEach(digest -> element.set(digest, null));
-          element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
           element
               .copyWithoutChildren()
               .forEachAttribute((name, value) -> element.set(name, without(value)));

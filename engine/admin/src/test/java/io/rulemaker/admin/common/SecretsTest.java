@@ -1,5 +1,6 @@
 package io.rulemaker.admin.common;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,10 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +29,7 @@ class SecretsTest {
           + "<nvpair id='2' name='passwd' value='Tr&amp;s7 &lt;me'/>"
           + "<nvpair id='3' name='hush' value='behind the door'/>"
           + "</instance_attributes></primitive></resources></configuration><status>"
-          + "<lrm_rsc_op id='o' op-secure-params=' hush ' op-digest='d1' op-restart-digest='d2'"
+          + "<lrm_rsc_op id='o' op-secure-params=' hush ' op-digest='d1' op-restart-digest='d2' op-secure-digest='d3'"
           + " exit-reason='cannot log in with Tr&amp;s7 &lt;me'/></status></cib>";
 
   private static Secrets secrets() throws CibException {
@@ -36,7 +41,7 @@ class SecretsTest {
   @Test
   void redactsSecretValuesAndDigestsFromCib() throws CibException {
     String shown = secrets().without(CibReader.parse(CIB, "the test"));
-    for (String secret : new String[] {"Tr&", "&lt;me", "behind", "d1", "d2"}) {
+    for (String secret : new String[] {"Tr&", "&lt;me", "behind", "d1", "d2", "d3"}) {
       assertFalse(shown.contains(secret), shown);
     }
     assertTrue(shown.contains("10.0.0.9"), shown);
@@ -105,6 +110,12 @@ class SecretsTest {
           command   | curl -H 'Authorization: Bearer hunter2' https://host
           db_pwd    | hunter2
           DB_PW     | hunter2
+          url       | https://host/path?a=1&sig=hunter2
+          url       | https://host/path?key=hunter2
+          connect   | scott/hunter2@orcl
+          command   | sqlplus -s scott/hunter2@//db:1521/x
+          command   | smbclient -U bob%hunter2 //host/share
+          command   | net --user=bob%hunter2 ads join
           notify    | https://hooks.example.org/services/T0/hunter2
           """)
   void redactsSecretInsideParameterValue(String name, String value) throws CibException {
@@ -118,6 +129,37 @@ class SecretsTest {
     for (String log : List.of("rejected " + value, CibWriter.write(cib))) {
       assertFalse(secrets.without(log).contains("hunter2"), secrets.without(log));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hexadecimal_kg", "erlang_cookie", "routing_key", "license-key"})
+  void redactsKeysAndCookiesFromCibAndLogs(String name) {
+    Element cib = withParameter(name, "hunter2");
+    Secrets secrets = new Secrets();
+    secrets.learn(cib);
+    assertFalse(secrets.without(cib).contains("hunter2"));
+    assertEquals("rejected ******", secrets.without("rejected hunter2"));
+  }
+
+  @Test
+  void removesFreeTextFromCibAndKeepsPolicyDisabled() {
+    Element cib = new Element("cib");
+    Element configuration = cib.getOrCreateChild("configuration");
+    configuration.add("primitive", "p").set("description", "log in with hunter2");
+    configuration.add("recipient", "r").set("value", "hunter2@example.org");
+    PolicySource policy =
+        new PolicySource("a.drl", "// it's hunter2\nrule \"a//b\" /* hunter2\n */ end");
+    ConfiguredPolicies.put(configuration, policy);
+    PolicyRecord.NONE
+        .with(new DisabledPolicy("a.drl", policy.digest(), false, "failed"))
+        .writeTo(cib);
+
+    String xml = new Secrets().without(cib);
+
+    assertFalse(xml.contains("hunter2"), xml);
+    Element shown = assertDoesNotThrow(() -> CibReader.parse(xml, "the report"));
+    assertEquals(" \nrule \"a//b\"  \n  end", ConfiguredPolicies.of(shown).get(0).text());
+    assertEquals(List.of(), ConfiguredPolicies.enabled(shown));
   }
 
   @Test
@@ -145,7 +187,8 @@ class SecretsTest {
 
   /** With quadratic cost, each of these inputs would take minutes or hours. */
   @ParameterizedTest
-  @ValueSource(strings = {"a", "pass", "a://b:", "-----BEGIN ", "ipmitool ", "a  ", "-u "})
+  @ValueSource(
+      strings = {"a", "pass", "a://b:", "-----BEGIN ", "ipmitool ", "a  ", "-u ", "a/", "-U "})
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Tag("system")
   void redactsLongTextInLinearTime(String unit) {

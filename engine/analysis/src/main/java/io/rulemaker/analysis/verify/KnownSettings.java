@@ -100,6 +100,16 @@ public final class KnownSettings {
     return List.copyOf(OPTIONS.get(place).keySet());
   }
 
+  /** Returns whether the table lists an option in a place, even as one without effect. */
+  public static boolean isOption(String place, String name) {
+    return OPTIONS.get(place).containsKey(name) || ignored(place, name) != null;
+  }
+
+  /** Returns whether the table lists an attribute for the elements with a tag. */
+  public static boolean isAttribute(String tag, String name) {
+    return describes(tag) && attributes(tag).containsKey(name);
+  }
+
   /** Returns the type of an option, or an empty string if its value is not checked here. */
   static String typeOf(String place, String option) {
     return OPTIONS.getOrDefault(place, Map.of()).getOrDefault(option, "");

@@ -25,9 +25,9 @@ public final class Redactor {
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
-          "(?i)(?<!by|com)pass(?!ive|through)|pwd|(?<![a-z])(pw|psk)(?![a-z])|secret|token"
-              + "|credential|community|jaas|masterauth|webhook"
-              + "|(private|access|api|auth|keystore)[_.-]?key");
+          "(?i)(?<!by|com)pass(?!ive|through)|pwd|(?<![a-z])(pw|psk|kg|sig|signature)(?![a-z])|secret|token"
+              + "|credential|community|jaas|masterauth|webhook|cookie"
+              + "|(private|access|api|auth|keystore)[_.-]?key|(?<!transition|operation|public)[_.-]key$");
 
   /** Matches the end of a name such as {@code password_file}, whose value is not the secret. */
   private static final Pattern INDIRECT_NAME = Pattern.compile("(?i)(file|path|dir|timeout)$");
@@ -46,9 +46,19 @@ public final class Redactor {
 
   private static final Pattern RESERVED_IN_URL = Pattern.compile("[^\\w.~-]++");
 
+  /** Matches {@code user/password@database} and {@code -U user%password}. Group 1 is the secret. */
+  private static final List<Pattern> LOGINS =
+      List.of(
+          Pattern.compile("(?<![^\\s\"'=])[\\w$#-]{1,128}+/([^\\s/@\"']{1,128}+)(?=@(?!sha256:))"),
+          Pattern.compile(
+              "(?<![^\\s\"'=])(?:-U ?|--user(?:name)?[ =])[^\\s%]{1,128}+%([^\\s\"']++)"));
+
   /** Matches other password notations. Group 1 is the secret. */
   private static final List<Pattern> NOTATIONS =
       List.of(
+          LOGINS.get(0),
+          LOGINS.get(1),
+          Pattern.compile("(?i)[?&](?:amp;)?(?:key|code|auth)=([^\\s&\"'<>]++)"),
           Pattern.compile(
               "(?s)(-----BEGIN [A-Z ]{0,32}PRIVATE KEY-----.*?(?:-----END [A-Z ]{0,32}-----|$))"),
           Pattern.compile("(?<![^\\s\"'])-p(\"[^\"]*+\"|'[^']*+'|[^\\s\"']++)"),
@@ -105,6 +115,8 @@ public final class Redactor {
         .map(credentials -> credentials.group(1).split(":", 2))
         .filter(parts -> parts.length == 2)
         .forEach(parts -> addPassword(parts[1]));
+    LOGINS.forEach(
+        login -> login.matcher(text).results().forEach(each -> addPassword(each.group(1))));
     replaceAssignedValues(
         text,
         value -> {

@@ -276,14 +276,17 @@ public final class StatusDocument {
   public static void removeDigests(Element status) {
     status.walk(
         element -> {
-          element.set("op-digest", null).set("op-restart-digest", null);
+          element
+              .set("op-digest", null)
+              .set("op-restart-digest", null)
+              .set("op-secure-digest", null);
           element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
         });
   }
 
   /** Removes the output of agents, and all parameter digests. */
   public static void removeDetails(Element status) {
-    status.walk(element -> element.set("exit-reason", null).set("op-secure-digest", null));
+    status.walk(element -> element.set("exit-reason", null));
     removeDigests(status);
   }
 

@@ -93,8 +93,8 @@ class AccessGateTest {
     cib = read(CIB.replace("<node_state id='1' uname='n1'/>", history + "</node_state>"));
     Reply.State state = (Reply.State) ask("bob", new Command.Query());
     String text = CibWriter.write(state.cib()) + state.fencings();
-    assertTrue(text.contains("d3"), text);
-    for (String hidden : List.of("d1", "d2", "d4", "login failed")) {
+    assertTrue(text.contains("lrm_rsc_op"), text);
+    for (String hidden : List.of("d1", "d2", "d3", "d4", "login failed")) {
       assertFalse(text.contains(hidden), text);
     }
     state = (Reply.State) ask("zoe", new Command.Query());

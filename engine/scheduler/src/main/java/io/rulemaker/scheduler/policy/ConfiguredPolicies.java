@@ -159,6 +159,22 @@ public final class ConfiguredPolicies {
     }
   }
 
+  /** Removes the comments from the policies of a CIB. Disabled policies stay disabled. */
+  public static void removeComments(Element cib) {
+    for (PolicySource policy : of(cib)) {
+      PolicySource bare = policy.withoutComments();
+      put(cib.child("configuration"), bare);
+      PolicyRecord state = PolicyRecord.of(cib);
+      state
+          .disabled(policy.file())
+          .filter(entry -> entry.disables(policy))
+          .map(
+              entry ->
+                  new DisabledPolicy(entry.file(), bare.digest(), entry.local(), entry.reason()))
+          .ifPresent(entry -> state.with(entry).writeTo(cib));
+    }
+  }
+
   /** Removes a policy from a configuration, if it exists. */
   public static void remove(Element configuration, String name) {
     configuration.getOrCreateChild(SECTION).removeChildren(each -> name.equals(name(each)));
