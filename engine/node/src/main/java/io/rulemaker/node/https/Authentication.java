@@ -15,7 +15,7 @@ import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authenticates users by HTTP Basic authentication with their token, or by a session cookie. */
+/** Authenticates users by HTTP Basic authentication with their token, or by a session. */
 final class Authentication {
   private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
   private static final String SCHEME = "Basic ";

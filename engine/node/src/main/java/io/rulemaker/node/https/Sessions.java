@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
-/** The browser sessions of the console. They are kept in memory, and are valid on this node. */
+/**
+ * The browser sessions of the console. They are kept in memory, and are valid on this node.
+ *
+ * <p>A session's ID has two random parts. One is a cookie, which scripts cannot read, but which a
+ * browser sends to every port of the host. The other is a header, which the console keeps in the
+ * storage of its origin.
+ */
 final class Sessions {
   static final Duration LIFETIME = Duration.ofHours(12);
 
@@ -21,6 +26,8 @@ final class Sessions {
   static final int MAX_PER_USER = 32;
 
   private static final String COOKIE = "__Host-rulemaker";
+  private static final String SECRET_HEADER = "X-Session-Secret";
+  private static final String SEPARATOR = " ";
   private static final String ATTRIBUTES = "; Path=/; Secure; HttpOnly; SameSite=Strict";
 
   private final LongSupplier nanos;
@@ -56,7 +63,7 @@ final class Sessions {
     if (own.size() >= MAX_PER_USER) {
       end(own.get(0));
     }
-    String id = User.newToken();
+    String id = User.newToken() + SEPARATOR + User.newToken();
     sessions.put(id, new Session(user, nanos.getAsLong()));
     return id;
   }
@@ -74,24 +81,26 @@ final class Sessions {
       throw new HttpError(UNAUTHORIZED_401, "A session cannot be extended; log in with the token.");
     }
     http.readBody(body -> body); // rejects cross-site requests
-    respond(http, start(http.user()));
+    String[] parts = start(http.user()).split(SEPARATOR, 2);
+    respond(http, parts[0], Map.of("secret", parts[1]));
   }
 
   private void logOut(Exchange http) throws IOException {
     http.readBody(body -> body);
     id(http.request()).ifPresent(this::end);
-    respond(http, "; Max-Age=0");
+    respond(http, "; Max-Age=0", Map.of());
   }
 
-  private static void respond(Exchange http, String cookie) throws IOException {
+  private static void respond(Exchange http, String cookie, Map<String, String> body)
+      throws IOException {
     http.response().getHeaders().add(HttpHeader.SET_COOKIE, COOKIE + "=" + cookie + ATTRIBUTES);
-    http.sendJson(Map.of());
+    http.sendJson(body);
   }
 
   private static Optional<String> id(Request request) {
     return Request.getCookies(request).stream()
         .filter(cookie -> cookie.getName().equals(COOKIE))
-        .map(HttpCookie::getValue)
+        .map(cookie -> cookie.getValue() + SEPARATOR + request.getHeaders().get(SECRET_HEADER))
         .findFirst();
   }
 }

@@ -50,37 +50,48 @@ class HttpsAccessTest extends HttpsTest {
     assertFalse(CibWriter.write(CibSchema.withoutExtensions(cluster.cib)).contains(vera.hash()));
   }
 
-  private String logIn() throws Exception {
-    String cookie =
-        post("/api/v1/login", basic("vera", verasToken), "{}")
-            .headers()
-            .firstValue("Set-Cookie")
-            .orElseThrow();
+  /** Returns the names and values of the headers of a new session. */
+  private String[] logIn() throws Exception {
+    var response = post("/api/v1/login", basic("vera", verasToken), "{}");
+    String cookie = response.headers().firstValue("Set-Cookie").orElseThrow();
     assertTrue(cookie.endsWith("; Secure; HttpOnly; SameSite=Strict"), cookie);
-    return cookie.split(";")[0];
+    String secret = Exchange.JSON.readTree(response.body()).get("secret").asText();
+    return new String[] {"Cookie", cookie.split(";")[0], "X-Session-Secret", secret};
   }
 
-  private int statusOfSession(String cookie) throws Exception {
-    return send(request("/api/v1/status").header("Cookie", cookie)).statusCode();
+  private int statusOfSession(String... session) throws Exception {
+    return send(request("/api/v1/status").headers(session)).statusCode();
   }
 
-  private int postInSession(String path, String cookie) throws Exception {
+  private int postInSession(String path, String... session) throws Exception {
     return send(request(path)
-            .headers("Cookie", cookie, "Content-Type", "application/json")
+            .headers(session)
+            .headers("Content-Type", "application/json")
             .POST(BodyPublishers.ofString("{}")))
         .statusCode();
   }
 
   @Test
   void sessionEndsOnLogoutAndWhenUserIsReplaced() throws Exception {
-    String first = logIn();
-    String second = logIn();
+    String[] first = logIn();
+    String[] second = logIn();
     assertEquals(401, postInSession("/api/v1/login", first), "a session must not extend itself");
     assertEquals(200, postInSession("/api/v1/logout", first));
     assertEquals(401, statusOfSession(first));
     assertEquals(200, statusOfSession(second));
     setUsers(User.make("vera", UserRole.VIEWER, User.newToken()));
     assertEquals(401, statusOfSession(second));
+  }
+
+  @Test
+  void sessionRequiresBothCookieAndItsOwnSecret() throws Exception {
+    String[] session = logIn();
+    String[] other = logIn();
+    assertEquals(401, statusOfSession(session[0], session[1]));
+    assertEquals(401, postInSession("/api/v1/logout", session[0], session[1]));
+    assertEquals(401, statusOfSession(session[2], session[3]));
+    assertEquals(401, statusOfSession(session[0], session[1], other[2], other[3]));
+    assertEquals(200, statusOfSession(session));
   }
 
   @Test

@@ -3,8 +3,14 @@
 // Use an absolute URL: browsers refuse relative ones if the page's URL contains credentials.
 const API = location.origin + '/api/v1';
 
-/** Tells the server not to trigger the browser's own login prompt. */
-const HEADERS = {'X-Requested-With': 'console'};
+/**
+ * The first header keeps the server from triggering the browser's own login prompt. The second
+ * completes the session cookie, which other ports of this host receive too.
+ */
+const sessionHeaders = () => ({
+  'X-Requested-With': 'console',
+  'X-Session-Secret': localStorage.getItem('session') ?? '',
+});
 
 /** The server sends two events per second. If none arrives for this long, the status is unknown. */
 const SILENCE_MS = 4000;
@@ -22,7 +28,7 @@ const RETRY_MS = 1000;
  * and `on.loggedOut` ends the subscription.
  */
 export function subscribe(on) {
-  let events, silence, reconnect;
+  let stream, silence, reconnect;
   const reconnectAfter = ms => {
     clearTimeout(reconnect);
     reconnect = setTimeout(connect, ms);
@@ -32,37 +38,46 @@ export function subscribe(on) {
     silence = setTimeout(on.silent, SILENCE_MS);
     reconnectAfter(RECONNECT_MS);
   };
-  const listen = (name, handle) => events.addEventListener(name, event => {
-    expectEvent();
-    handle(event.data);
-  });
+  const handlers = {
+    user: data => on.user(JSON.parse(data)),
+    status: data => on.status(JSON.parse(data)),
+    unavailable: on.unavailable,
+    alive: on.alive,
+  };
+  // An EventSource can neither send headers nor reveal why a request failed.
   async function connect() {
-    events?.close();
+    stream?.abort();
+    const own = stream = new AbortController();
     reconnectAfter(RECONNECT_MS);
-    // An EventSource does not reveal why a request failed.
-    const probe = await fetch(API + '/events', {
-      method: 'HEAD', headers: HEADERS, signal: AbortSignal.timeout(RECONNECT_MS - RETRY_MS),
-    }).catch(() => null);
-    if (probe?.status === 401) {
+    const response = await fetch(API + '/events', {headers: sessionHeaders(), signal: own.signal}).catch(() => null);
+    if (response?.status === 401) {
       clearTimeout(silence);
       clearTimeout(reconnect);
       on.loggedOut();
-    } else if (probe?.ok) {
-      open();
-    } else {
-      reconnectAfter(RETRY_MS);
+      return;
+    }
+    try {
+      if (response?.ok) {
+        await read(response.body.pipeThrough(new TextDecoderStream()).getReader());
+      }
+    } finally {
+      if (own === stream) {
+        reconnectAfter(RETRY_MS); // the server also ends a healthy stream every minute
+      }
     }
   }
-  function open() {
-    events = new EventSource(API + '/events');
-    events.addEventListener('user', event => on.user(JSON.parse(event.data)));
-    listen('status', data => on.status(JSON.parse(data)));
-    listen('unavailable', on.unavailable);
-    listen('alive', on.alive);
-    events.onerror = () => { // the server also ends a healthy stream every minute
-      events.close();
-      reconnectAfter(RETRY_MS);
-    };
+  async function read(reader) {
+    let rest = '';
+    for (let chunk; (chunk = await reader.read().catch(() => ({}))).value !== undefined;) {
+      const events = (rest + chunk.value).split('\n\n');
+      rest = events.pop();
+      for (const [, name, data] of events.map(event => /^event: (\w+)\ndata: (.*)/s.exec(event) ?? [])) {
+        if (name && name !== 'user') {
+          expectEvent();
+        }
+        handlers[name]?.(data);
+      }
+    }
   }
   connect();
   expectEvent();
@@ -70,7 +85,7 @@ export function subscribe(on) {
 
 /** Returns the JSON at a path, retrying while the node is not ready. Throws on other errors. */
 export async function get(path) {
-  const response = await fetch(API + path, {headers: HEADERS});
+  const response = await fetch(API + path, {headers: sessionHeaders()});
   if (response.status === 503) {
     await new Promise(resolve => setTimeout(resolve, 1000));
     return get(path);
@@ -82,15 +97,16 @@ export async function get(path) {
 export async function post(path, body, headers = {}) {
   return parse(await fetch(API + path, {
     method: 'POST',
-    headers: {...HEADERS, ...headers, 'Content-Type': 'application/json'},
+    headers: {...sessionHeaders(), ...headers, 'Content-Type': 'application/json'},
     body: JSON.stringify(body),
   }));
 }
 
 /** Starts a session. Throws if the credentials are rejected. */
-export function logIn(name, token) {
+export async function logIn(name, token) {
   const pair = new TextEncoder().encode(`${name}:${token}`);
-  return post('/login', {}, {Authorization: 'Basic ' + btoa(String.fromCharCode(...pair))});
+  const {secret} = await post('/login', {}, {Authorization: 'Basic ' + btoa(String.fromCharCode(...pair))});
+  localStorage.setItem('session', secret);
 }
 
 async function parse(response) {
