@@ -9,6 +9,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends commands to the local member, either directly or through a wrapper such as the access gate.
@@ -17,6 +19,21 @@ import java.util.function.Consumer;
 public interface MemberClient {
   /** Sends a command without blocking. The callback is invoked once, on any thread. */
   void ask(Command command, Consumer<Reply> callback);
+
+  /**
+   * Computes a reply. If that fails, returns a refusal, so that the client does not keep waiting.
+   */
+  static Reply answer(Command command, Supplier<Reply> handler) {
+    try {
+      return handler.get();
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      String name = command.getClass().getSimpleName();
+      LoggerFactory.getLogger(MemberClient.class)
+          .error("Internal error while handling a {} command; rejecting the command", name, e);
+      return new Reply.Refused(
+          Reply.Kind.INVALID, "internal error in a " + name + " command; see the node's log");
+    }
+  }
 
   /** Sends a command and waits for the reply. Returns null on timeout or if interrupted. */
   default Reply await(Command command, long timeoutMs) {

@@ -115,7 +115,11 @@ public final class HostReport {
   private String history(FileConfigurationStore store) throws StoreException {
     StringBuilder text = new StringBuilder();
     for (Reply.StoredVersion each : store.history(null)) {
-      store.history(each.version()).forEach(full -> secrets.learn(full.configuration()));
+      // An executor stores versions without a configuration.
+      store.history(each.version()).stream()
+          .map(Reply.StoredVersion::configuration)
+          .filter(Objects::nonNull)
+          .forEach(secrets::learn);
       text.append(
           "%s  %s  %s (%s)%n"
               .formatted(

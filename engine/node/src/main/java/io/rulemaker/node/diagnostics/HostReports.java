@@ -12,6 +12,7 @@ import io.rulemaker.membership.MemberMessage.ForwardResponse;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.ForwardIds;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.host.ThreadPriority;
 import java.io.IOException;
@@ -123,7 +124,8 @@ public final class HostReports {
   }
 
   private Reply answer(Command request) {
-    return request instanceof GetDiagnostics report ? chunk(report) : watchdog.get();
+    return MemberClient.answer(
+        request, () -> request instanceof GetDiagnostics report ? chunk(report) : watchdog.get());
   }
 
   private Reply chunk(GetDiagnostics request) {

@@ -53,9 +53,10 @@ public record ClientRequestRouter(
 
   private void route(Command command, Consumer<Reply> callback) {
     if (command instanceof Command.GetVersions request) {
-      timers.after(0, () -> callback.accept(history(request)));
+      timers.after(0, () -> callback.accept(MemberClient.answer(command, () -> history(request))));
     } else if (command instanceof Command.GetIncidents request) {
-      timers.after(0, () -> callback.accept(timeline.query(request)));
+      timers.after(
+          0, () -> callback.accept(MemberClient.answer(command, () -> timeline.query(request))));
     } else if (command instanceof Command.GetDiagnostics request) {
       reports.ask(request.node(), request, callback);
     } else if (command instanceof Command.GetWatchdog request) {
@@ -68,7 +69,9 @@ public record ClientRequestRouter(
   }
 
   private void sendToMember(Command command, Consumer<Reply> callback) {
-    member.ask(command, reply -> callback.accept(withLocalState(reply)));
+    member.ask(
+        command,
+        reply -> callback.accept(MemberClient.answer(command, () -> withLocalState(reply))));
   }
 
   private Reply withLocalState(Reply reply) {

@@ -14,6 +14,7 @@ import io.rulemaker.node.worker.Worker;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,9 +56,12 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
     ChangeConfiguration change = (ChangeConfiguration) unwrap(command);
     Element configuration = change.configuration();
     OnBehalfOf user = command instanceof OnBehalfOf wrapper ? wrapper : null;
-    trial(new TrialDecision(before.cib(), configuration, user))
+    CompletableFuture.completedFuture(before.cib())
+        .thenCompose(cib -> trial(new TrialDecision(cib, configuration, user)))
         .whenComplete(
-            (rejection, failure) -> {
+            (rejection, wrapped) -> {
+              Throwable failure =
+                  wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
               if (failure == null && rejection instanceof Reply.Refused) {
                 callback.accept(rejection);
               } else if (failure == null) {

@@ -2,10 +2,17 @@ package io.rulemaker.node.diagnostics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.archive.ArchiveReader;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
@@ -13,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +32,29 @@ class HostReportTest {
 
   @Test
   void redactsNonAsciiPasswordFromAgentLog() throws Exception {
+    assertEquals("rejected ******\n", collect(null).get("agents/db.log"));
+  }
+
+  @Test
+  void includesExecutorWhoseStoredCibHasNoConfiguration() throws Exception {
+    assertTrue(collect(new MemberDocument(1, 0, new Element("cib"))).containsKey("history.txt"));
+  }
+
+  @Test
+  void repliesWithErrorIfHandlerFails() throws Exception {
+    Path yaml = directory.resolve("node.yaml");
+    Files.writeString(yaml, "{node: n1, cluster: demo, members: {n1: 'localhost:1'}, data: .}");
+    Supplier<Reply> broken =
+        () -> {
+          throw new IllegalStateException("broken on purpose");
+        };
+    HostReports reports =
+        new HostReports(NodeConfigReader.read(yaml), node -> true, null, broken, null, null);
+    MemberClient client = (command, reply) -> reports.ask("n1", command, reply);
+    assertInstanceOf(Reply.Refused.class, client.await(new Command.GetWatchdog("n1"), 60_000));
+  }
+
+  private Map<String, String> collect(MemberDocument stored) throws Exception {
     FakeCluster cluster = new FakeCluster();
     cluster.cib.add("instance_attributes", "i").addPair("p", "password", PASSWORD);
     Path yaml = directory.resolve("node.yaml");
@@ -33,6 +64,9 @@ class HostReportTest {
         Files.createDirectory(config.agentLogs()).resolve("db.log"), "rejected " + PASSWORD);
     FileConfigurationStore store =
         new FileConfigurationStore(new LocalDirectory(directory.resolve("cib")), text -> {});
+    if (stored != null) {
+      store.store(stored);
+    }
     Path archive = directory.resolve("report.tar.gz");
 
     new HostReport.Source(
@@ -42,6 +76,6 @@ class HostReportTest {
     Map<String, String> files = new HashMap<>();
     ArchiveReader.read(
         archive, (name, size, ms, in) -> files.put(name, new String(in.readAllBytes(), UTF_8)));
-    assertEquals("rejected ******\n", files.get("agents/db.log"));
+    return files;
   }
 }
