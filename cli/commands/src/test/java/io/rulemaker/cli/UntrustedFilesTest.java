@@ -68,6 +68,13 @@ class UntrustedFilesTest {
   }
 
   @Test
+  void neverContactsDevicesOrIntegrationsOfFile() throws IOException {
+    String file = Files.writeString(project.resolve("a.crm"), "node 1: n1\n").toString();
+    assertEquals(64, run("-f", file, "fence", "check"), output::toString);
+    assertEquals(64, run("-f", file, "integration", "test", "a"), output::toString);
+  }
+
+  @Test
   void escapesControlCharacters() throws IOException {
     Path scenario =
         Files.writeString(

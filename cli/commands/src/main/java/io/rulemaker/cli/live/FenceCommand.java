@@ -58,6 +58,7 @@ public final class FenceCommand extends ClusterChangeCommand {
       })
   static int check(@Mixin LiveSession session) {
     session.output.rejectXml();
+    session.requireRunningCluster("fence check");
     ChangeListener warnings = ChangeListener.warnings(session.output.console::warn);
     FenceCheck check = session.admin().checkFencing(result -> print(session, result), warnings);
     session.output.show(check, check.warnings().stream().map(SafetyWarning::line).toList());

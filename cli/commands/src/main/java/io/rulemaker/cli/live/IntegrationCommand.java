@@ -94,6 +94,7 @@ public final class IntegrationCommand extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) {
     session.output.rejectXml();
+    session.requireRunningCluster("integration test");
     Integration integration = session.admin().configuration().integration(id);
     if (integration.receives()) {
       throw INVALID_ARGUMENT.exception(

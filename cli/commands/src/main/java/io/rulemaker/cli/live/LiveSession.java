@@ -1,5 +1,6 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 
 import io.rulemaker.admin.Admin;
@@ -39,6 +40,14 @@ public class LiveSession {
   /** Returns the file that {@code CIB_file} selects instead of a member; null if none. */
   public Path cibFile() {
     return member.cibFile();
+  }
+
+  /** Fails on a file, whose parameters could otherwise run programs or send secrets elsewhere. */
+  void requireRunningCluster(String command) {
+    if (connection.isOffline()) {
+      throw INVALID_ARGUMENT.exception(
+          "'%s' requires a running cluster: omit -f and unset CIB_file.", command);
+    }
   }
 
   /** Applies a change and prints its result. */
