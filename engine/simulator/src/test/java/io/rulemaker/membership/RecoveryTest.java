@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.simulator.CibQueries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,29 @@ class RecoveryTest {
     assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.Recover()));
     cluster.settle();
     assertTrue(cluster.machine("a").state().quorate());
+  }
+
+  @Test
+  void recoversFromNewestConfigurationAlthoughTheLeaderFailedToStoreIt() {
+    cluster.machine("c").powerOff();
+    cluster.settle();
+    cluster.setProperty("batch-limit", "17");
+    cluster.settle();
+    MemberDocument newest = cluster.machine("a").disk();
+    restore("a", newest);
+    restore("b", newest);
+    long promised = cluster.machine("c").disk().promised();
+    cluster.setDiskLatency(100);
+    cluster.machine("c").start();
+    cluster.until(() -> cluster.machine("c").disk().promised() > promised);
+    cluster.machine("c").diskWorks(false);
+    cluster.run(3_000);
+    cluster.machine("c").diskWorks(true);
+
+    assertInstanceOf(Reply.Done.class, cluster.machine("c").answer(new Command.Recover()));
+    cluster.settle();
+
+    assertEquals("17", CibQueries.property(cluster.machine("a").disk().cib(), "batch-limit"));
   }
 
   @Test

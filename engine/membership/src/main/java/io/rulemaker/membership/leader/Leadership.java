@@ -57,6 +57,11 @@ public record Leadership(
     return context.fencings();
   }
 
+  /** Returns the newest configuration that this leader has inherited or committed. */
+  public MemberDocument document() {
+    return context.committed().document();
+  }
+
   private MemberContext member() {
     return context.member();
   }

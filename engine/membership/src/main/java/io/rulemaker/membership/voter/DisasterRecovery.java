@@ -1,6 +1,7 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.NodeRecord;
@@ -44,16 +45,25 @@ record DisasterRecovery(
       client.accept(refusal);
       return;
     }
+    Element cib = newestDocument().requireCib().copy();
     stepDown.resign("an operator requested disaster recovery");
     view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
-    Element cib = disk.cib().copy();
     NodeRecords nodes = NodeRecords.of(cib);
     // A node that was down may have rejoined in a lost version.
     nodes.with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten).writeTo(cib);
     disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
+  }
+
+  /** A leader may have failed to store the configuration that it has adopted from a follower. */
+  private MemberDocument newestDocument() {
+    Leadership leading = state.leadership();
+    return leading != null
+            && ConfigurationVersion.of(leading.document()).compareTo(disk.version()) > 0
+        ? leading.document()
+        : disk.durable();
   }
 
   private Reply complete(long term, @Nullable String problem) {
