@@ -34,6 +34,8 @@ final class ElectionChecker implements Watcher {
   /** The member that has campaigned in each term. */
   private final Map<Long, String> candidates = new HashMap<>();
 
+  private final Map<Long, SimulatedService> leaders = new HashMap<>();
+
   /** The supporters with which the leader of each term has last announced quorum. */
   private final Map<Long, List<String>> supporters = new HashMap<>();
 
@@ -197,7 +199,11 @@ final class ElectionChecker implements Watcher {
     }
     List<String> now =
         heartbeat.followers().stream().filter(each -> leases.supports(each, leader)).toList();
-    boolean first = supporters.putIfAbsent(heartbeat.term(), List.of()) == null;
+    // After a restore from backups, another service can use the same term again.
+    boolean first = leaders.put(heartbeat.term(), leader) != leader;
+    if (first) {
+      supporters.put(heartbeat.term(), List.of());
+    }
     if (!first && !now.equals(supporters.put(heartbeat.term(), now))) {
       checkLease(leader, "announced quorum");
       checkPeerSeen(leader, heartbeat.followers());
