@@ -8,6 +8,7 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,7 +123,20 @@ public final class ActualState {
     OperationRequest startRequest = starts.get(new Key(request));
     return startRequest == null
         || request.task().startsWith("reload")
-        || startRequest.isFor(request);
+        || withoutOwnParameters(startRequest, request)
+            .isFor(withoutOwnParameters(request, request));
+  }
+
+  /** Removes the parameters that belong to a monitor, such as {@code OCF_CHECK_LEVEL}. */
+  private static OperationRequest withoutOwnParameters(
+      OperationRequest request, OperationRequest monitor) {
+    String own = monitor.meta().get(GraphAction.OWN_PARAMETERS);
+    if (own == null) {
+      return request;
+    }
+    Map<String, String> parameters = new HashMap<>(request.parameters());
+    parameters.keySet().removeAll(List.of(own.split(" ", -1)));
+    return request.with(request.agent(), parameters, request.meta());
   }
 
   /**
