@@ -79,7 +79,15 @@ public record PolicySource(String file, String text) {
                   .formatted(file, earlier));
         }
         try {
-          sources.add(new PolicySource(file.toString(), Files.readString(file)));
+          // A syntax error would quote whichever private file the link leads to.
+          if (Files.isSymbolicLink(file)
+              && isPolicyFile(file)
+              && !file.toRealPath().toString().endsWith(".drl")) {
+            problems.add(
+                file + ": is a symbolic link to a file that is no policy (.drl); remove the link");
+          } else {
+            sources.add(new PolicySource(file.toString(), Files.readString(file)));
+          }
         } catch (IOException e) {
           problems.add(describe(file, e));
         }

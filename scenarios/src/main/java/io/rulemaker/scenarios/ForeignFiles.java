@@ -1,7 +1,10 @@
 package io.rulemaker.scenarios;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.DisguisedLinks;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +35,14 @@ public final class ForeignFiles {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Reads a scenario or a test, unless it is a link to a file that is not YAML. */
+  public static YamlFile readYaml(Path file) throws YamlException {
+    if (DisguisedLinks.isDisguised(file)) {
+      throw new YamlException(file + ": " + DisguisedLinks.PROBLEM, null);
+    }
+    return YamlFile.read(file);
   }
 
   /** Returns whether a file is a policy by its real name and its content. It may have errors. */

@@ -104,7 +104,7 @@ public final class ScenarioReader {
    */
   public static Scenario read(Path path, Consumer<Path> references) throws ScenarioException {
     try {
-      YamlFile yaml = YamlFile.read(path);
+      YamlFile yaml = ForeignFiles.readYaml(path);
       Written written = yaml.bind(Written.class);
       written.references().map(path.toAbsolutePath()::resolveSibling).forEach(references);
       Scenario scenario = toScenario(path, written, yaml);

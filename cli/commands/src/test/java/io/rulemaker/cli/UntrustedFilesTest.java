@@ -67,6 +67,30 @@ class UntrustedFilesTest {
     assertFalse(output.toString().contains("CANARY"), output::toString);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "policy check @",
+        "policy check @/link.drl",
+        "simulate -x @/valid.crm --policy @",
+        "replay @/link.yaml",
+        "explore @/link.yaml",
+        "verify -x @/link.crm",
+        "-f @/link.crm status"
+      })
+  void commandDoesNotQuoteTargetOfLink(String command) throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret"), "CANARY: x\n");
+    for (String name : new String[] {"link.drl", "link.yaml", "link.crm"}) {
+      Files.createSymbolicLink(project.resolve(name), secret);
+    }
+    Files.writeString(project.resolve("valid.crm"), "node 1: n1\n");
+
+    run(command.replace("@", project.toString()).split(" "));
+
+    assertTrue(output.toString().contains("link to a file"), output::toString);
+    assertFalse(output.toString().contains("CANARY"), output::toString);
+  }
+
   @Test
   void neverContactsDevicesOrIntegrationsOfFile() throws IOException {
     String file = Files.writeString(project.resolve("a.crm"), "node 1: n1\n").toString();
@@ -79,12 +103,13 @@ class UntrustedFilesTest {
     Path scenario =
         Files.writeString(
             project.resolve("scenario.yaml"),
-            CLUSTER + "title: \"a\\e[2J\\r\\x9b\\ab\"\nsteps: [wait: 1s]");
+            CLUSTER + "title: \"a\\e[2J\\r\\x9b\\a\\u202eb\"\nsteps: [wait: 1s]");
     run("replay", scenario.toString());
     run("replay", "--json", scenario.toString());
     run("verify", "-x", Files.writeString(project.resolve("a.crm"), "no\u001b]0;x\n").toString());
 
-    assertTrue(output.toString().contains("a\\u001b[2J\\u000d\\u009b\\u0007b"), output::toString);
+    assertTrue(
+        output.toString().contains("a\\u001b[2J\\u000d\\u009b\\u0007\\u202eb"), output::toString);
     assertFalse(output.toString().matches("(?s).*[\\p{Cc}&&[^\n]].*"), output::toString);
   }
 }

@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 
 /** Keeps text from files and agents from controlling the terminal that displays it. */
 public final class TerminalText {
-  /** Matches the control characters, except for tabs and line ends. */
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\t\n]](?<!\r(?=\n))");
+  /** Matches the characters that control a terminal or reorder text, except tabs and line ends. */
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\t\n]](?<!\r(?=\n))");
 
   private TerminalText() {}
 

@@ -13,6 +13,7 @@ import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
@@ -84,7 +85,7 @@ public final class StartingPoint {
    */
   public static StartingPoint ofScenario(Path file, Invariants invariants)
       throws YamlException, ScenarioException {
-    YamlFile yaml = YamlFile.read(file);
+    YamlFile yaml = ForeignFiles.readYaml(file);
     Scenario scenario = ScenarioReader.bind(file, yaml);
     if (invariants != null && yaml.has("/" + INVARIANTS)) {
       throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");

@@ -21,6 +21,7 @@ import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scheduler.place.ClockFacts;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ public final class PolicyTestFile {
 
   /** Reads a test file. On failure, the exception message is a single line for the user. */
   public PolicyTestFile(Path file) throws YamlException {
-    this.yaml = YamlFile.read(file);
+    this.yaml = ForeignFiles.readYaml(file);
     this.cases = yaml.bind(Case[].class);
     if (cases.length == 0 || Arrays.asList(cases).contains(null)) {
       throw yaml.error("", "expected a list of test cases with 'name', 'given' and 'expect'");

@@ -3,6 +3,7 @@ package io.rulemaker.cib.text;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.DisguisedLinks;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.AgentProviders;
@@ -47,7 +48,14 @@ public final class ClusterReader {
   /** Reads a file whose crmsh statements may omit the provider of an installed agent. */
   public static Element read(Path file, Status defaultStatus, AgentProviders providers)
       throws CibException {
-    return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers));
+    try {
+      return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers));
+    } catch (CibException e) {
+      throw DisguisedLinks.isDisguised(file)
+          ? new CibException(
+              "Cannot read '" + file + "': it is invalid, and " + DisguisedLinks.PROBLEM)
+          : e;
+    }
   }
 
   /** Reads a stream to its end without closing it. The name identifies it in error messages. */

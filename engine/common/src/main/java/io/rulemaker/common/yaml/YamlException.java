@@ -4,7 +4,7 @@ package io.rulemaker.common.yaml;
 public final class YamlException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  YamlException(String message, Throwable cause) {
+  public YamlException(String message, Throwable cause) {
     super(message, cause);
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.node.https;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.common.TerminalText;
 import io.rulemaker.controller.report.Timeline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ public final class TimelinePage {
               + Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
     }
     return PAGE.formatted(
-        title.replace("&", "&amp;").replace("<", "&lt;"),
+        TerminalText.printable(title).replace("&", "&amp;").replace("<", "&lt;"),
         text("console.css"),
         json.createObjectNode().set("imports", scripts),
         json.writeValueAsString(
