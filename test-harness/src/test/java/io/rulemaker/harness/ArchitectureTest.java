@@ -68,7 +68,7 @@ class ArchitectureTest {
           // These classes write to devices, pipes, sysctls, or files in /run, which do not persist.
           "AgentTools",
           "Console",
-          "NeighborCache",
+          "KernelSettings",
           "RunningAgents",
           "SbdGuard",
           "ServiceLog",
