@@ -146,6 +146,10 @@ final class ResultProcessor {
   }
 
   private void countFailure(OperationRequest request, boolean repeated, Step step) {
+    if (request.type().activatesLocally()) {
+      cib.doubtUnfencing(
+          request.node()); // A fencing can take effect without any leader's knowledge.
+    }
     boolean fatal = controller.settings().startFailureIsFatal();
     failures.count(cib.nodeState(request.node()), request, repeated, fatal, step.nowSeconds());
   }
@@ -257,9 +261,11 @@ final class ResultProcessor {
   private void recordFencing(GraphAction action, Step step) {
     if ("on".equals(action.meta().get("stonith_action"))) {
       String node = action.node();
-      cib.markUnfenced(node, step.nowSeconds());
-      cib.setAttribute(node, "#digests-all", action.meta().get("digests_all"));
-      cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
+      if (cib.isMember(node)) { // Any other node is unfenced when it joins.
+        cib.markUnfenced(node, step.nowSeconds());
+        cib.setAttribute(node, "#digests-all", action.meta().get("digests_all"));
+        cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
+      }
       return;
     }
     if (controller.transitions().awaitsInherited()) {

@@ -215,9 +215,10 @@ final class WorkingCib {
   }
 
   /**
-   * Has the nodes that were outside the quorum unfenced again, because a leader may have fenced
-   * them from the storage and failed before it recorded that. An unfencing restarts the resources
-   * of a node, so it waits until the node runs none.
+   * Has the nodes that may have lost their storage unfenced again. These include the nodes that
+   * were outside the quorum, because a leader may have fenced them and failed before it recorded
+   * that. An unfencing restarts the resources of a node, so it waits until all are stopped or have
+   * failed.
    */
   void expireUnfencings() {
     for (NodeState state : NodeState.all(cib)) {

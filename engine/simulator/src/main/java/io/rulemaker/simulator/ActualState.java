@@ -65,6 +65,8 @@ public final class ActualState {
   /** The nodes that a device has fenced from the shared storage. A reboot does not change this. */
   private final Set<String> withoutStorage = new HashSet<>();
 
+  private boolean servicesNeedStorage;
+
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
 
@@ -90,6 +92,17 @@ public final class ActualState {
 
   /** Applies an operation with no injected fault and returns the agent's result. */
   public OperationResult perform(OperationRequest request) {
+    OperationResult result = apply(request);
+    boolean usesStorage =
+        servicesNeedStorage
+            && !request.agent().standard().equals("stonith")
+            && (request.is(Task.MONITOR) || request.type().activatesLocally());
+    return usesStorage && !canWrite(request.node()) && ExitCode.isHealthy(result.exitCode())
+        ? OperationResult.failed(ExitCode.ERROR, ExecutionStatus.DONE, "no access to the storage")
+        : result;
+  }
+
+  private OperationResult apply(OperationRequest request) {
     Service now = service(request.node(), request.resource());
     if (now != null && !targetsRunningService(request)) {
       return OperationResult.done(exitCodeWithoutService(request));
@@ -224,6 +237,11 @@ public final class ActualState {
   /** Returns whether a node has access to the storage that all services share. */
   public boolean canWrite(String node) {
     return !withoutStorage.contains(node);
+  }
+
+  /** Makes starts, promotions and monitors fail on nodes that cannot write to the storage. */
+  public void requireStorage() {
+    servicesNeedStorage = true;
   }
 
   /** Fences a node from the storage. Its services keep running, but can do no harm. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a node that was fenced from its storage stays out until it has rebooted. */
 class FencedIncarnationTest {
@@ -261,6 +262,44 @@ class FencedIncarnationTest {
 
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
     assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nodeRegainsItsStorageAfterAStartHasFailedWithoutIt(boolean failureIsFatal) {
+    cluster.setProperty("start-failure-is-fatal", Boolean.toString(failureIsFatal));
+    cluster.virtual.actualState().requireStorage();
+    cluster.virtual.actualState().revokeStorage("c"); // No leader learns of this fencing.
+    cluster.run(60_000);
+    cluster
+        .machine("a")
+        .answer(new Command.SubmitEvent(new Event.HistoryCleared(null, null, true)));
+    cluster.run(60_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "false"})
+  void changeOfTheDeviceDoesNotUnfenceALostNode(String concurrent) throws CibException {
+    String fabric = CLUSTER.replace("fence_scsi", "fence_brocade params ip=ADDRESS");
+    String settings = "property transition-delay=5s concurrent-fencing=" + concurrent + "\n";
+    configure(fabric.replace("ADDRESS", "192.0.2.1") + settings);
+    cluster.run(60_000);
+
+    configure(fabric.replace("ADDRESS", "192.0.2.2") + settings);
+    isolateTarget();
+
+    assertTrue(cluster.nodesOf("db").stream().anyMatch(OTHERS::contains));
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  private void configure(String text) throws CibException {
+    Element cib = ClusterReader.parse(text, "the test", ClusterReader.Status.NONE);
+    cluster
+        .machine("a")
+        .answer(new Command.ChangeConfiguration(null, cib.child("configuration"), "t", "test"));
   }
 
   @Test

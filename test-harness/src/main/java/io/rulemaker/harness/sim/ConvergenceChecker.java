@@ -299,8 +299,10 @@ final class ConvergenceChecker {
           Elements.find(top, each -> each.is("primitive") && !CibQueries.isConnection(each));
       for (Element primitive : primitives) {
         Set<String> nodes = actualState.nodesOf(primitive.id());
-        // A host that was fenced from its storage and then removed keeps its processes.
-        nodes.removeIf(node -> !actualState.canWrite(node));
+        // A host that was fenced from its storage and then removed keeps its processes. On the
+        // other hosts, only a fence device works without the storage.
+        boolean device = "stonith".equals(primitive.get("class"));
+        nodes.removeIf(node -> !actualState.canWrite(node) && !(device && isInCluster(node)));
         int wanted = top.is("clone") ? instanceCount(top) : 1;
         if (nodes.size() != wanted) {
           return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
@@ -318,6 +320,10 @@ final class ConvergenceChecker {
       }
     }
     return null;
+  }
+
+  private boolean isInCluster(String node) {
+    return cluster.all().stream().anyMatch(machine -> machine.name().equals(node));
   }
 
   private int instanceCount(Element clone) {

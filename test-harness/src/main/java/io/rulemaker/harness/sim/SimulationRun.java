@@ -81,6 +81,7 @@ public final class SimulationRun {
     }
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
+      cluster.actualState().requireStorage();
       cluster.watch(new FencedHosts(cluster, random));
     }
     cluster

@@ -50,6 +50,10 @@ public record HistoryEntry(Element xml) {
     return task() == task && magic().startsWith("0:0;");
   }
 
+  boolean isFailedActivation() {
+    return task().activatesLocally() && !isPending() && !hasSucceeded(task());
+  }
+
   /** Returns whether this is a probe whose result bans the node until it is repeated (ST-28). */
   public boolean isMaskedProbe() {
     return task() == Task.MONITOR

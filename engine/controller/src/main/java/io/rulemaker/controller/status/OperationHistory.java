@@ -48,7 +48,10 @@ public record OperationHistory(Element xml) {
     return entry == null ? null : new HistoryEntry(entry);
   }
 
-  /** Returns false for a fence device, and if the last operation found or left it stopped. */
+  /**
+   * Returns false for a fence device, and if the last operation found or left the resource stopped,
+   * or has failed to activate it.
+   */
   public boolean mayRunService() {
     return !"stonith".equals(agent().agentClass())
         && entries().stream()
@@ -58,6 +61,7 @@ public record OperationHistory(Element xml) {
                 last ->
                     !last.hasSucceeded(Task.STOP)
                         && !last.isMaskedProbe()
+                        && !last.isFailedActivation()
                         && last.exitCode() != ExitCode.NOT_RUNNING)
             .orElse(true);
   }

@@ -34,6 +34,7 @@ import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
+import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -343,6 +344,9 @@ final class ActionDispatcher {
           action,
           Outcome.DONE,
           target + " is not fenced, because it runs no resources of this cluster");
+    } else if (unfences && guard.contact(target) != Contact.ADMITTED) {
+      // A change of a device makes the scheduler unfence every node, even one that it has fenced.
+      results.add(action.finished(new FencingResult(Outcome.DONE, "it is not connected", null)));
     } else if (view.isIsolated() && !target.equals(self.name())) {
       String reason = " is not fenced, because this node cannot reach the message brokers";
       skip(action, Outcome.FAILED, target + reason);
