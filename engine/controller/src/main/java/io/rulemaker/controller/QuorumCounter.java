@@ -134,9 +134,13 @@ public final class QuorumCounter {
     }
   }
 
-  /** Records whether the given members include all established members. */
+  /**
+   * Records whether the given members include all voters, which ends {@code wait_for_all}. Two-node
+   * quorum also requires the established members that have no vote.
+   */
   public void recordPresence(Collection<String> present) {
-    if (present.containsAll(established()) || sawAll(present)) {
+    Set<String> all = usesTwoNodeQuorum() ? established() : voters.memberNames();
+    if (present.containsAll(all) || sawAll(present)) {
       recordAllMembersSeen();
     }
   }

@@ -49,6 +49,23 @@ class QuorumCounterTest {
   }
 
   @Test
+  void waitForAllIgnoresMembersThatHaveLostTheirVote() {
+    QuorumCounter votes =
+        counter(
+            new Settings(
+                FOUR,
+                /* twoNode= */ false,
+                /* waitForAll= */ true,
+                /* autoTieBreaker= */ false,
+                null));
+    votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
+
+    assertFalse(count(votes, List.of("a", "b")));
+    assertTrue(count(votes, List.of("a", "b", "c")));
+    assertTrue(count(votes, List.of("a", "b")), "all voters have been seen together");
+  }
+
+  @Test
   void newMemberBecomesVoterOnlyAfterItHasCaughtUp() {
     QuorumCounter votes = counter(Settings.majorityOf(FOUR));
     votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
