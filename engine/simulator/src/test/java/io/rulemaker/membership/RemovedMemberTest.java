@@ -42,4 +42,29 @@ class RemovedMemberTest {
     assertEquals(List.of(), cluster.fenced);
     assertEquals(Set.of(), Holder.read(outdated.state().cib(), Holder.REPORTED));
   }
+
+  @Test
+  void isNotTakenForAnExecutorByAMinorityThatKnowsOnlyTheNewMemberList() {
+    ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.cib(true), "a", "b", "c", "d");
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("a").powerOff();
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.RemoveMember("d")));
+    cluster.run(10_000);
+    cluster.machines.values().forEach(Machine::powerOff);
+    cluster.machine("b").diskWorks(false);
+    cluster.machine("a").start();
+    cluster.machine("b").start();
+    cluster.run(60_000);
+
+    cluster.fenced.clear();
+    cluster.fencingWorks(false);
+    cluster.machine("b").diskWorks(true);
+    cluster.machine("c").start();
+    cluster.run(60_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertTrue(cluster.fenced.stream().noneMatch(each -> each.request().target().equals("d")));
+  }
 }

@@ -181,10 +181,10 @@ public final class Takeover {
     if (view.isMember(copy.name())) {
       return source == newestQuorate || !(isQuorate(newestQuorate) && irrelevant);
     }
-    // The node is an executor or a removed member. A removed member can appear in the status of a
-    // minority that did not know of the removal.
-    boolean removedMember = !copy.membership().isExecutor();
-    return source == newestQuorate && !(removedMember && irrelevant);
+    // A minority with an old configuration lists a removed member, as a member or as an executor.
+    // Only an executor that is down has something worth keeping: its shutdown locks.
+    return source == newestQuorate
+        && (!irrelevant || (copy.membership().isExecutor() && copy.membership().isExpectedDown()));
   }
 
   /**
