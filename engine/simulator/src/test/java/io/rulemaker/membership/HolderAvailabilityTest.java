@@ -11,8 +11,11 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.AgentFault;
+import io.rulemaker.simulator.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -310,6 +313,27 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
 
       assertEquals(Set.of(), reportedHolders(), "refresh " + round);
     }
+  }
+
+  @Test
+  void statusIsNotIdleBeforeItReportsAResourceThatARefreshHasHidden() {
+    start(preferring("c") + "property enable-startup-probes=false\n");
+    List<MemberMessage.StatusUpdate> idle = new ArrayList<>();
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void stepped(String node, MemberInput input) {
+            if (input instanceof MemberInput.MessageReceived received
+                && received.message() instanceof MemberMessage.StatusUpdate update
+                && update.settled()) {
+              idle.add(update);
+            }
+          }
+        });
+
+    refresh();
+
+    assertTrue(idle.get(0).root().has(Holder.REPORTED));
   }
 
   @Test

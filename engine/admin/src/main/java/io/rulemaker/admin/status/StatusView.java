@@ -61,7 +61,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
     Uncertainty recorded = uncertainty(state);
     Set<String> nodes = new TreeSet<>(recorded.nodes());
     cluster.nodes.stream()
-        .filter(node -> !node.online() && node.unclean())
+        .filter(node -> !node.online() && (node.unclean() || node.pending()))
         .forEach(node -> nodes.add(node.name));
     boolean live = !state.members().isEmpty();
     return new Uncertainty(

@@ -146,15 +146,15 @@ public final class ControlLoop {
 
   /** Sends status changes to the followers. */
   void publish() {
-    control.publish(replication.isSettled());
+    control.publish(isSettled());
   }
 
   /**
-   * Returns whether the controller is idle and every pending configuration change, if any, is
-   * blocked.
+   * Returns whether the controller is idle, the status is complete, and every pending configuration
+   * change, if any, is blocked.
    */
   public boolean isSettled() {
-    return control.isIdle() && replication.isSettled();
+    return control.isIdle() && replication.isSettled() && holders.isReported();
   }
 
   /**

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the holders of the {@link ExclusionGuard} that the history does not show to the scheduler
@@ -76,6 +77,10 @@ final class HolderResolver {
   private final Set<Holder> found = new HashSet<>();
 
   private Set<Holder> reported;
+
+  /** The decision whose transition has ended; null while one is running. */
+  private @Nullable TransitionPlan ended;
+
   private boolean statusChanged;
   private int probes;
 
@@ -95,6 +100,7 @@ final class HolderResolver {
   void observe(Effect effect) {
     if (effect instanceof Effect.Decided) {
 
+      ended = null;
       findOverlooked(control.controller().plan());
     } else if (effect instanceof PerformOperation action) {
       observeOperation(action);
@@ -102,7 +108,32 @@ final class HolderResolver {
       // Until now, an action of the transition could have released the holder.
       dispatcher.refused().forEach(this::resolve);
       statusChanged = true;
+      ended = control.controller().decision();
+      findUnrecorded();
     }
+  }
+
+  /** Finds the holds whose action was rejected, so that they still have no history. */
+  private void findUnrecorded() {
+    for (String node : guard.nodes(Contact.ADMITTED)) {
+      Set<String> recorded = new HashSet<>();
+      NodeState state = NodeState.of(control.cib(), node);
+      state.histories().stream()
+          .filter(history -> !history.entries().isEmpty())
+          .forEach(history -> recorded.add(history.resource()));
+      guard.holds(node).stream()
+          .filter(hold -> state.hasJoined() && hold.action() == null)
+          .filter(hold -> !recorded.contains(hold.resource()))
+          .forEach(hold -> overlooked.putIfAbsent(Holder.connected(node, hold.resource()), hold));
+    }
+  }
+
+  /** Returns whether the status names all holders that the last decision has overlooked. */
+  boolean isReported() {
+    return ended == control.controller().decision()
+        && overlooked.keySet().stream()
+            .filter(guard::isHeld)
+            .allMatch(one -> reported.stream().anyMatch(it -> it.is(one.node(), one.resource())));
   }
 
   private void observeOperation(PerformOperation action) {

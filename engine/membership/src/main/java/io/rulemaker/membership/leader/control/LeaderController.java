@@ -346,17 +346,14 @@ public final class LeaderController {
   }
 
   /** Sends status changes to the followers. */
-  public void publish(boolean replicationSettled) {
+  public void publish(boolean settled) {
     if (!started) {
       return;
     }
     publisher.fencings(fencings.drainChanges());
     StatusUpdate update =
         publisher.changes(
-            cib(),
-            controller.drainModifiedStates(),
-            controller.drainRemovedStates(),
-            isIdle() && replicationSettled);
+            cib(), controller.drainModifiedStates(), controller.drainRemovedStates(), settled);
     if (update != null) {
       out.sendAll(view.others(), update);
       localReports.acknowledged(update.acknowledgements());

@@ -300,7 +300,9 @@ public final class Replication {
         invariants.checkWrite(change);
         inProgress = change;
         committed.propose(change.cib());
-        control.publish(isSettled()); // Tell the followers that a change is in progress.
+        if (!isSettled()) {
+          control.publish(/* settled= */ false); // Tell the followers that a change is in progress.
+        }
         progress.send(change.cib());
       }
     }

@@ -98,7 +98,7 @@ const isInactive = resource =>
 function nodeCard(status, node, matches, connected) {
   const here = status.resources
     .map(resource => filterResource(resource, each => each.nodes.includes(node.name))).filter(Boolean);
-  const unknown = !connected || status.stale || node.unknown;
+  const unknown = !connected || status.stale || (node.unknown && node.state !== 'pending');
   const online = node.online && !unknown;
   return h('article', {class: online ? 'node' : 'node away', key: node.name},
     h('h2', {},
