@@ -61,9 +61,12 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertRunsOn("x");
   }
 
-  @Test
-  void frozenPartitionDoesNotRestartResourceThatMigratedAway() {
-    String freeze = "property no-quorum-policy=freeze\nlocation members db -inf: x\n";
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void frozenPartitionDoesNotRestartResourceThatMigratedAway(boolean fencing) {
+    String freeze =
+        "property no-quorum-policy=freeze stonith-enabled=%s\nlocation members db -inf: x\n"
+            .formatted(fencing);
     start(migratableOn("a") + freeze);
     cluster.fencingWorks(false);
     interruptMigration(

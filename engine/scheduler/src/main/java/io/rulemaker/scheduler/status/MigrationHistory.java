@@ -88,14 +88,16 @@ final class MigrationHistory {
     if (sourceChanged && (arrival != null || targetChanged)) {
       return;
     }
-    if (arrival != null && arrival.ended(ExitCode.OK)) {
+    Node target = cluster.nodes.named(route.target);
+    if (arrival == null || arrival.pending()
+        ? mayHaveLeftFrozenPartition(target)
+        : arrival.ended(ExitCode.OK)) {
       // The migration completed; only the stop on the source is still outstanding.
       history.setRole(Role.STOPPED);
       history.resource.seen.addDanglingSource(history.node);
       return;
     }
     history.setRole(Role.STARTED);
-    Node target = cluster.nodes.named(route.target);
     boolean activeThere = !targetChanged && target != null && target.online();
     if (arrival != null && !arrival.pending()) {
       if (activeThere) {
@@ -162,8 +164,19 @@ final class MigrationHistory {
 
   /** A frozen partition cannot fence a lost member, but it does restart resources (ST-37b). */
   private boolean isLostByFrozenPartition(Node node) {
-    return node.unclean()
-        && !node.online()
+    return node.unclean() && isOutsideFrozenPartition(node);
+  }
+
+  /** Without fencing, a lost target cannot be marked as active, so the migration counts as done. */
+  private boolean mayHaveLeftFrozenPartition(Node target) {
+    return cluster.options().isRulemakerCluster()
+        && !cluster.options().fencingEnabled
+        && target != null
+        && isOutsideFrozenPartition(target);
+  }
+
+  private boolean isOutsideFrozenPartition(Node node) {
+    return !node.online()
         && !cluster.quorate
         && cluster.noQuorumPolicy() == Options.QuorumPolicy.FREEZE;
   }
