@@ -133,6 +133,12 @@ final class ServiceStates {
     return activeOf(instance.service()).contains(instance);
   }
 
+  /** Returns when an operation last found an instance running; 0 if none has. */
+  long seenMs(Instance instance) {
+    Run run = lastRun(instance);
+    return run == null ? 0 : run.seenMs;
+  }
+
   boolean isRunning(Instance instance) {
     Run run = lastRun(instance);
     return run != null && run.toMs == ONGOING;
@@ -243,13 +249,23 @@ final class ServiceStates {
   }
 
   /** Returns when the last run of a service ended; {@code ONGOING} if it runs or never has. */
-  long lastConfirmedMs(String service) {
+  private long lastConfirmedMs(String service) {
     return runsOf(service).mapToLong(run -> run.toMs).max().orElse(ONGOING);
   }
 
   /** Records that a service runs on no node. */
   void down(String service, long atMs) {
-    runsOf(service).filter(run -> run.neededMs == ONGOING).forEach(run -> run.down(atMs));
+    down(service, atMs, run -> run.neededMs == ONGOING);
+  }
+
+  /** A late report can be older than the runs that have ended since. */
+  private void down(String service, long atMs, Predicate<Run> selected) {
+    long sinceMs =
+        runsOf(service)
+            .mapToLong(run -> run.toMs)
+            .filter(ms -> ms != ONGOING)
+            .reduce(atMs, Math::max);
+    runsOf(service).filter(selected).forEach(run -> run.down(sinceMs));
   }
 
   /** Records that each interrupted service may have recovered since the given time. */
@@ -264,7 +280,7 @@ final class ServiceStates {
 
   /** Dates a known outage before a start, in case the clock of the starting node is behind. */
   void downBefore(String service, long startMs) {
-    runsOf(service).filter(run -> run.downSinceMs() != ONGOING).forEach(run -> run.down(startMs));
+    down(service, startMs, run -> run.downSinceMs() != ONGOING);
   }
 
   /** Reverts {@link #down} for the interruption that includes the given time. */

@@ -224,9 +224,21 @@ final class ServiceTracker {
 
   /** Applies the result of an operation that ran during the given period. */
   void operation(OperationRequest request, Observation seen, long fromMs, long toMs) {
-    if ("stonith".equals(request.agent().standard())) {
-      return;
+    // A migration follows the start on its source, even if the clock of its target is behind.
+    long lagMs =
+        request.is(Task.MIGRATE_FROM) ? Math.max(0, states.seenMs(sourceOf(request)) - toMs) : 0;
+    if (!"stonith".equals(request.agent().standard())) {
+      serviceOperation(request, seen, fromMs + lagMs, toMs + lagMs);
     }
+  }
+
+  private static Instance sourceOf(OperationRequest migration) {
+    return Observation.serviceOf(
+        migration.resource(), migration.meta().getOrDefault("migrate_source", ""));
+  }
+
+  private void serviceOperation(
+      OperationRequest request, Observation seen, long fromMs, long toMs) {
     Instance service = Observation.serviceOf(request.resource(), request.node());
     Instance promoted = Observation.promotedOf(request.resource(), request.node());
     if (request.is(Task.START)) {
@@ -234,12 +246,8 @@ final class ServiceTracker {
     } else if (request.is(Task.PROMOTE)) {
       starting(promoted, request.meta().get("promoted_max"), fromMs);
     } else if (request.is(Task.MIGRATE_FROM)) {
-      String source = request.meta().getOrDefault("migrate_source", "");
       states.held(service);
-      states.unknown(
-          Observation.serviceOf(request.resource(), source),
-          seen.service() == RUNNING ? toMs : fromMs,
-          toMs);
+      states.unknown(sourceOf(request), seen.service() == RUNNING ? toMs : fromMs, toMs);
     }
     seen.forEach(
         request.resource(),
@@ -314,8 +322,7 @@ final class ServiceTracker {
     if (quorate
         && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
         && unreported.stream().allMatch(this::isAssumedDown)) {
-      // A late report can be older than the runs that have ended since.
-      states.down(service, Math.max(atMs, states.lastConfirmedMs(service)));
+      states.down(service, atMs);
     }
   }
 

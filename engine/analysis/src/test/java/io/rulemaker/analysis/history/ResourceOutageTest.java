@@ -2,6 +2,7 @@ package io.rulemaker.analysis.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +144,31 @@ class ResourceOutageTest extends TimelineScript {
 
     assertEquals(List.of(), outages());
     assertEquals(web("s2", "s2", 11_000, 11_000, 13_000), unknown());
+  }
+
+  @Test
+  void slowStartDoesNotDateOutageBeforeTheLastInstanceStopped() {
+    webRunsOn("s1");
+    newLeader(10_000);
+    join(10_000, "s1", holder("s1"));
+    operation(12_000, "probe", "web", "s1", 0, 100);
+    operation(14_000, "stop", "web", "s1", 0, 1_000);
+    operation(30_000, "start", "web", "s2", 0, 19_000, Map.of("clone_max", "2"));
+
+    assertEquals(web("s1", "s2", 13_000, 13_000, 30_000), outages());
+  }
+
+  @Test
+  void reportsOutageBeforeMigrationToNodeWhoseClockIsBehind() {
+    webRunsOn("s1");
+    loss(10_000, "s1");
+    fence(20_000, "s1");
+    operation(21_000, "start", "web", "s2", 0, 100);
+    Map<String, String> route = Map.of("migrate_source", "s2");
+    OperationResult early = OperationResult.done(0).endedAt(BEGIN_MS + 19_000);
+    report(22_000, "migrate_from", "web", "s3", route, early);
+
+    assertEquals(21_000, outages().get(0).endMs() - BEGIN_MS);
   }
 
   @Test

@@ -85,7 +85,7 @@ abstract class TimelineScript {
     report(atMs, task, resource, node, meta, result);
   }
 
-  private void report(
+  void report(
       long atMs,
       String task,
       String resource,
