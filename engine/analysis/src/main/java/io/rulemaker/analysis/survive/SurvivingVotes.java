@@ -45,7 +45,10 @@ final class SurvivingVotes {
             : settings;
     this.counter = new QuorumCounter(cluster.policies, used);
     Set<String> voters = new TreeSet<>(Voters.of(cluster.cib, names).members());
+    // A new witness gets its vote only to break a tie, and only while all members are connected.
     if (voters.stream().noneMatch(Voters::isWitness)
+        && voters.size() % 2 == 0
+        && nodes.containsAll(names)
         && cluster.options().texts.containsKey("witness")) {
       voters.add(Voters.witness(""));
     }
