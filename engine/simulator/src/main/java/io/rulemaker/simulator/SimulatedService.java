@@ -211,7 +211,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   /** Returns whether the state machine is {@linkplain #stall stalled}. */
-  boolean isStalled() {
+  public boolean isStalled() {
     return process.isStalled();
   }
 

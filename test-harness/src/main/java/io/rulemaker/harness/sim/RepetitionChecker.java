@@ -39,10 +39,16 @@ final class RepetitionChecker implements Watcher {
 
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
-    String action = request.key() + " on " + node;
     if (!result.exitReason().isEmpty()) {
       counts.clear(); // Only an injected fault has an exit reason.
-    } else if (!request.recurring()
+    }
+  }
+
+  /** Counts calls, not results: the calls of a crashing service queue up behind a slow agent. */
+  @Override
+  public void called(String node, OperationRequest request) {
+    String action = request.key() + " on " + node;
+    if (!request.recurring()
         && !request.is(Task.NOTIFY)
         && counts.merge(action, 1, Integer::sum) > MAX_REPETITIONS) {
       throw new InvariantViolation(

@@ -192,14 +192,18 @@ final class ServiceTruth implements Watcher {
   private void sample(String service, String node, boolean up) {
     if (changing.getOrDefault(List.of(service, node), 0) == 0) {
       State down = cannotReport(node) ? State.EITHER : State.DOWN;
-      // A paused node service dates a result when it resumes.
+      // A paused or stalled node service dates a result when it resumes.
       boolean paused =
           cluster.all().stream()
               .anyMatch(
-                  each -> each.name().equals(node) && each.serves() && !each.service().responds());
+                  each -> each.name().equals(node) && each.serves() && isHalted(each.service()));
       State running = cluster.actualState().canWrite(node) && !paused ? State.UP : State.EITHER;
       set(service, node, up ? running : down);
     }
+  }
+
+  private static boolean isHalted(SimulatedService service) {
+    return !service.responds() || service.isStalled();
   }
 
   /**

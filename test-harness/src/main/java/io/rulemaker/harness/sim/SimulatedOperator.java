@@ -13,6 +13,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Remedy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -335,7 +336,15 @@ final class SimulatedOperator {
             cleanUp(true);
           }
           status.uncertainty().holders().forEach(this::followRemedy);
+          PolicyRecord.of(state.cib()).disabled().forEach(each -> enableIfSound(each.file()));
         });
+  }
+
+  /** Enables a library policy that an injected failure has disabled, so that its bans end. */
+  private void enableIfSound(String file) {
+    if (cluster.policies().sources().stream().anyMatch(source -> source.file().equals(file))) {
+      ask("enable " + file, new Command.EnablePolicy(file), reply -> {});
+    }
   }
 
   /** Follows the first remedy of a holder. {@link RemedyDrill} also tries the others. */

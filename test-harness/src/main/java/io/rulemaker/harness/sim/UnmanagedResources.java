@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.simulator.CibQueries;
 import java.util.Set;
@@ -24,11 +25,22 @@ final class UnmanagedResources {
     boolean perNode = resource == null || ConfigurationTree.enclosingClone(resource) != null;
     return "true".equals(CibQueries.property(cib, "maintenance-mode"))
         || lacksFencing(cib)
-        || (resource == null && "false".equals(CibQueries.property(cib, "stop-orphan-resources")))
+        || (isOrphan(resource, instance, activeOn)
+            && "false".equals(CibQueries.property(cib, "stop-orphan-resources")))
         || inherits(resource, "is-managed", "false")
         || inherits(resource, "maintenance", "true")
         || (perNode ? Set.of(node) : activeOn)
             .stream().anyMatch(each -> isInMaintenance(cib, each));
+  }
+
+  /** Returns whether a resource was deleted, or may be an instance that its clone does not have. */
+  private static boolean isOrphan(Element resource, String instance, Set<String> activeOn) {
+    Element clone = resource == null ? null : ConfigurationTree.enclosingClone(resource);
+    if (clone == null) {
+      return resource == null || !resource.id().equals(instance);
+    }
+    String max = NameValueBlocks.get(clone, "meta_attributes", "clone-max");
+    return activeOn.size() > Integers.parse(max, Integer.MAX_VALUE);
   }
 
   /** With fencing enabled but no way to fence, all resources are unmanaged. */

@@ -6,16 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -90,8 +87,7 @@ class OperatorCoverageTest {
 
   @Test
   @Tag("system")
-  void clustersAcceptEveryOperationAndCommand() throws YamlException {
-    List<KnownDefect> known = KnownDefect.read(Path.of(""));
+  void clustersAcceptEveryOperationAndCommand() {
     Set<String> missing = new TreeSet<>();
     AdminOperations.all().forEach(operation -> missing.add(operation.name()));
     Arrays.stream(Command.class.getPermittedSubclasses())
@@ -109,14 +105,7 @@ class OperatorCoverageTest {
           };
       boolean witness = seed % 2 == 0 && missing.contains("MemberChanges.addWitness");
       ClusterShape shape = witness ? ClusterShape.WITH_WITNESS : ClusterShape.ANY;
-      try {
-        missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, prepare));
-      } catch (InvariantViolation e) {
-        // These runs differ from those of 'try faults', so the list cannot name their seeds.
-        if (!KnownDefect.explain(known, e.getMessage())) {
-          throw e;
-        }
-      }
+      missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, prepare));
       missing.removeAll(commands.accepted);
     }
 
@@ -126,18 +115,11 @@ class OperatorCoverageTest {
 
   @Test
   @Tag("system")
-  void clustersWithExecutorsAcceptTheirOperations() throws YamlException {
-    List<KnownDefect> known = KnownDefect.read(Path.of(""));
+  void clustersWithExecutorsAcceptTheirOperations() {
     Set<String> missing = new TreeSet<>(FOR_EXECUTORS);
     ClusterShape shape = new ClusterShape(/* witness= */ false, /* executors= */ true, null);
     for (int seed = 1; seed <= MAX_RUNS && !missing.isEmpty(); seed++) {
-      try {
-        missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, cluster -> {}));
-      } catch (InvariantViolation e) {
-        if (!KnownDefect.explain(known, e.getMessage())) {
-          throw e;
-        }
-      }
+      missing.removeAll(SimulationRun.acceptedOperations(seed, shape, missing, cluster -> {}));
     }
 
     assertEquals(Set.of(), missing, "These were never accepted.");
