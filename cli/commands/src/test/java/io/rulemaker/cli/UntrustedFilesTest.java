@@ -60,6 +60,27 @@ class UntrustedFilesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cluster: ../../real.crm\nsteps: [wait: 1s]",
+        CLUSTER + "steps: [configure: ../../real.crm]",
+        CLUSTER + "policies: [../../real.drl]\nsteps: [wait: 1s]"
+      })
+  void scenarioUsesValidFileOnlyWithinItsProject(String text) throws IOException {
+    Files.writeString(directory.resolve("real.crm"), "node 1: n1\nprimitive CANARY Dummy\n");
+    Files.writeString(directory.resolve("real.drl"), "// CANARY\npackage site;\n");
+    Path scenarios = Files.createDirectory(project.resolve("scenarios"));
+    String scenario = Files.writeString(scenarios.resolve("a.yaml"), text).toString();
+
+    assertEquals(65, run("replay", scenario), output::toString);
+    assertEquals(65, run("explore", scenario), output::toString);
+    assertFalse(output.toString().contains("CANARY"), output::toString);
+
+    Files.createDirectory(directory.resolve(".git"));
+    assertEquals(0, run("replay", scenario), output::toString);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"link.drl", "link.yaml"})
   void projectDoesNotQuoteLinkedFile(String name) throws IOException {
     Files.createSymbolicLink(project.resolve(name), directory.resolve("private"));
