@@ -12,8 +12,8 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.PacemakerPrograms;
-import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.process.ConfinedProgram;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -24,8 +24,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -48,12 +50,13 @@ import picocli.CommandLine.Parameters;
       "105:no scheduler input was found, or Pacemaker's crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
-  private static final long TIMEOUT_MINUTES = 10;
+  private static final int TIMEOUT_SECONDS = 600;
 
   private static final long POLL_INTERVAL_MS = 1_000;
 
   @Mixin private Output output;
   private final Map<Path, Long> modifiedMs = new HashMap<>();
+  private final Set<String> confinementGaps = new HashSet<>();
   private int decisions;
   private final List<Difference> differences = new ArrayList<>();
 
@@ -136,20 +139,32 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   /** Returns the transition summary of {@code crm_simulate}, or null if it fails or times out. */
-  private static List<String> pacemakerActions(Path file) throws InterruptedException {
-    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+  private List<String> pacemakerActions(Path file) throws InterruptedException {
+    Path program = crmSimulate();
+    try (ConfinedProgram confinement = new ConfinedProgram(List.of(program), TIMEOUT_SECONDS)) {
+      // The extension tells crm_simulate whether the file is compressed.
+      Path copy = confinement.file(file.toString().endsWith(".bz2") ? "input.bz2" : "input.xml");
+      Files.copy(file, copy);
+      List<String> command = confinement.wrapper();
+      command.addAll(List.of(program.toString(), "--run", "--xml-file", copy.toString()));
       ProcessBuilder builder =
-          new ProcessBuilder(crmSimulate().toString(), "--run", "--xml-file", file.toString())
-              .redirectOutput(directory.file("output").toFile())
+          new ProcessBuilder(command)
+              .redirectOutput(confinement.file("output").toFile())
               .redirectError(ProcessBuilder.Redirect.DISCARD);
       // Otherwise crm_simulate writes its copy of the input to Pacemaker's own directory.
-      builder.environment().put("CIB_shadow_dir", directory.path().toString());
+      builder.environment().put("CIB_shadow_dir", copy.getParent().toString());
       Process process = builder.start();
-      if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
       }
+      if (process.waitFor() == ConfinedProgram.CANNOT_EXECUTE) {
+        throw new IOException("it cannot be confined, because JNA cannot load its native library");
+      }
+      confinement.gaps().stream()
+          .filter(confinementGaps::add)
+          .forEach(gap -> output.console.warn("crm_simulate is not fully confined. " + gap));
       String text =
-          new String(Files.readAllBytes(directory.file("output")), StandardCharsets.UTF_8);
+          new String(Files.readAllBytes(confinement.file("output")), StandardCharsets.UTF_8);
       return process.waitFor() != 0
           ? null
           : text.lines()

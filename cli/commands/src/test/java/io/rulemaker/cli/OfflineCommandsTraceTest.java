@@ -34,9 +34,10 @@ class OfflineCommandsTraceTest {
   private static final String CALLS =
       "/^(execve(at)?|open(at2?)?|creat|(mkdir|mknod|unlink|link|symlink|rename)(at2?)?|truncate|connect)$";
 
-  /** The launchers of agents, Pacemaker's scheduler for "compare", and the two real agents. */
+  /** The launchers, the scheduler for "compare", pcs with its tools, and the two real agents. */
   private static final String EXPECTED_PROGRAMS =
-      ".*/(java|jspawnhelper|chrt|setsid|crm_simulate|sbin/fence_real|resource.d/test/Real)";
+      ".*/(java|jspawnhelper|chrt|setsid|crm_simulate|pcs|crm_resource|cibadmin|crm_diff"
+          + "|sbin/fence_real|resource.d/test/Real)";
 
   /** An agent that tries to leave its confinement, using only what the shell has built in. */
   private static final String AGENT =
@@ -87,6 +88,7 @@ class OfflineCommandsTraceTest {
           "explore -x cluster.crm --runs 1 --steps 1 --out out",
           "policy check hostile.drl",
           "policy test . --junit out/results.xml",
+          "-f accepted.pcs configure show",
           "-f validation.pcs configure show",
           "verify -x poweroff.pcs");
 
@@ -119,6 +121,7 @@ class OfflineCommandsTraceTest {
     assertFalse(output.matches("(?s).* exited with (64|70).*"), output);
     assertTrue(output.contains("'real' is missing parameter 'confined'"), output);
     assertTrue(output.contains("'fence' is missing parameter 'confined'"), output);
+    assertTrue(output.contains("accepted.pcs configure show exited with 0"), output);
     assertFalse(output.contains("CANARY"), output);
     List<String> calls = Files.readAllLines(directory.resolve("trace"));
     assertTrue(calls.stream().anyMatch(call -> call.contains("/fence_real\"")));
@@ -158,6 +161,9 @@ class OfflineCommandsTraceTest {
     write(
         "received/validation.pcs",
         "pcs resource create web nginx httpd=@/sbin/poweroff --agent-validation\n");
+    write(
+        "received/accepted.pcs",
+        "pcs resource create web ocf:test:Real binary=@/sbin/poweroff --force\n");
     write("received/poweroff.pcs", "pcs stonith create power poweroff\n");
     for (String name : List.of("received/out", "tmp", "cache")) {
       Files.createDirectory(directory.resolve(name));

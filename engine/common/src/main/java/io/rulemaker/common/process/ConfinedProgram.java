@@ -16,9 +16,11 @@ import java.util.stream.Stream;
  * restrictions, and can write only in one temporary directory.
  */
 public final class ConfinedProgram implements AutoCloseable {
+  /** The exit code if a program did not run, because it could not be confined. */
+  public static final int CANNOT_EXECUTE = 126;
+
   private static final int MEMORY_MB = 2048;
-  private static final int CPU_LIMIT_SECONDS = 30;
-  private static final int CANNOT_EXECUTE = 126;
+  private static final int DEFAULT_CPU_LIMIT_SECONDS = 30;
   private static final String GAPS = "gaps";
 
   /** The installed software and its settings. File permissions still apply. */
@@ -26,10 +28,17 @@ public final class ConfinedProgram implements AutoCloseable {
 
   private final TemporaryDirectory directory = new TemporaryDirectory();
   private final List<Path> readable;
+  private final int cpuLimitSeconds;
 
   /** Creates the directory. The programs can also read and execute the given paths. */
   public ConfinedProgram(List<Path> readable) throws IOException {
+    this(readable, DEFAULT_CPU_LIMIT_SECONDS);
+  }
+
+  /** Like {@link #ConfinedProgram(List)}, with another limit for the CPU time of each program. */
+  public ConfinedProgram(List<Path> readable, int cpuLimitSeconds) throws IOException {
     this.readable = List.copyOf(readable);
+    this.cpuLimitSeconds = cpuLimitSeconds;
   }
 
   /** Returns a path in the directory that the programs can write. */
@@ -45,6 +54,7 @@ public final class ConfinedProgram implements AutoCloseable {
     command.add(directory.path().toAbsolutePath().toString());
     command.add(
         ConfinedJvm.joined(Stream.concat(SYSTEM_PATHS.stream().map(Path::of), readable.stream())));
+    command.add(Integer.toString(cpuLimitSeconds));
     return command;
   }
 
@@ -69,11 +79,11 @@ public final class ConfinedProgram implements AutoCloseable {
       libc.chdir(arguments[0]);
       List.of("HOME", "TMPDIR").forEach(name -> libc.setenv(name, arguments[0], 1));
       Confinement confinement = new Confinement(libc);
-      confinement.limit(MEMORY_MB, CPU_LIMIT_SECONDS);
+      confinement.limit(MEMORY_MB, Integer.parseInt(arguments[2]));
       confinement.restrict(Confinement.existing(arguments[1]), directory);
-      libc.execv(arguments[2], Arrays.copyOfRange(arguments, 2, arguments.length));
+      libc.execv(arguments[3], Arrays.copyOfRange(arguments, 3, arguments.length));
     } catch (LinkageError | RuntimeException e) {
-      System.err.println("cannot run " + arguments[2] + " in confinement: " + e.getMessage());
+      System.err.println("cannot run " + arguments[3] + " in confinement: " + e.getMessage());
       System.exit(CANNOT_EXECUTE);
     }
   }
