@@ -117,6 +117,13 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
     }
+    config.addresses().stream()
+        .flatMap(address -> AddressArgumentParser.whyNotLocal(address).stream())
+        .forEach(
+            problem ->
+                output.console.warn(
+                    "warning: %s. Correct it in '%s' before you start the service."
+                        .formatted(problem, file)));
     HostKeys keys = new HostKeys(config);
     keys.create(Certificates.newKeyPair(), keyList);
     String enroll = keys.enrollCommand();
