@@ -120,8 +120,23 @@ public final class NodeIdentity {
         .orElseThrow(() -> new CertificateException(whyUnknown(claimed.node())));
   }
 
-  /** A node that is up to date sees the keys of its peers renewed or revoked when they expire. */
-  private String whyUnknown(String peer) {
+  /** Returns whether the members have replaced this node's key, as after a snapshot restore. */
+  public boolean isOutdated() {
+    return list.find(node)
+        .filter(own -> key.chain().stream().noneMatch(certificate -> isFor(certificate, own)))
+        .isPresent();
+  }
+
+  /** Returns the reason and the remedy for a key of this node that the members reject. */
+  public String whyRejected() {
+    return "the key of this node is outdated or revoked. " + newKeyRemedy(node);
+  }
+
+  /**
+   * Returns the reason and the remedy for a peer's key that this node rejects. A node that is up to
+   * date sees the keys of its peers renewed or revoked when they expire.
+   */
+  public String whyUnknown(String peer) {
     boolean expired =
         list.find(peer)
             .filter(it -> it.isValid() && it.expires().isBefore(Instant.now()))

@@ -140,9 +140,7 @@ final class TlsSockets extends DefaultSocketFactory {
       return Optional.of(wrongHost(answer.node()));
     }
     return answer != null && answer.rejectsOwnKey()
-        ? Optional.of(
-            "the key of this node is outdated or revoked. "
-                + NodeIdentity.newKeyRemedy(identity.node()))
+        ? Optional.of(identity.whyRejected())
         : Optional.empty();
   }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -62,6 +63,7 @@ final class EncryptedRecordCodec {
   /** The latest heartbeat of each member. */
   private final Map<String, Link> heartbeats = new HashMap<>();
 
+  private Consumer<String> rejectionListener = sender -> {};
   private long heartbeatsWritten;
   private volatile int partitions = 1;
 
@@ -71,6 +73,11 @@ final class EncryptedRecordCodec {
     this.node = settings.node().getBytes(StandardCharsets.UTF_8);
     this.instanceBytes = instance.getBytes(StandardCharsets.UTF_8);
     this.cipher = cipher;
+  }
+
+  /** Sets the receiver of the names in the member heartbeats that fail authentication. */
+  void setRejectionListener(Consumer<String> listener) {
+    rejectionListener = listener;
   }
 
   void setPartitions(int partitions) {
@@ -293,6 +300,9 @@ final class EncryptedRecordCodec {
     }
     Optional<byte[]> body = authenticate(label, record.value());
     if (body.isEmpty()) {
+      if (label.kind().equals(PRESENCE)) {
+        rejectionListener.accept(label.from());
+      }
       warnings.warn(
           "Ignoring a record from '{}' in topic '{}' that is not authenticated with an enrolled key;"
               + " see 'rulemaker cluster keys list', or restrict write access to the topic",

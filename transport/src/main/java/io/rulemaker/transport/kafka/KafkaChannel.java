@@ -52,6 +52,7 @@ public final class KafkaChannel implements MemberChannel {
   private EncryptedRecordCodec records;
   private NodeIdentity identity;
   private KeyExchange keys;
+  private KeyRejections rejections;
 
   /** The key announcement that this channel's thread must write next; null if there is none. */
   private final AtomicReference<byte[]> announcement = new AtomicReference<>();
@@ -84,6 +85,8 @@ public final class KafkaChannel implements MemberChannel {
     RecordCipher cipher = new RecordCipher(identity, settings.cluster());
     cipher.warmUp();
     records = new EncryptedRecordCodec(settings, instance, cipher);
+    rejections = new KeyRejections(identity);
+    records.setRejectionListener(rejections::reject);
     try {
       connect();
     } catch (RetriableBrokerException e) {
@@ -284,7 +287,7 @@ public final class KafkaChannel implements MemberChannel {
     if (silence.ms() > settings.silenceLimitMs()) {
       views.reportIsolated("the brokers do not respond");
     } else if (clients.presence().isPresent()) {
-      views.reportPresent();
+      views.reportPresent(rejections.links(views.view().members(), settings));
     } else if (!settings.executor()
         && !clients.presence().isJoining()
         && views.view().members().size() > 1) {

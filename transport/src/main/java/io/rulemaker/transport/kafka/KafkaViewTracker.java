@@ -30,8 +30,8 @@ final class KafkaViewTracker {
   private volatile ClusterView view = new ClusterView(0, List.of());
   private volatile Map<String, String> instances = Map.of();
 
-  /** The link to the brokers, as last reported; null unless this node is isolated. */
-  private PeerLink link;
+  /** The links that were last reported. An isolated node has only the one to the brokers. */
+  private List<PeerLink> links = List.of();
 
   /** Whether no heartbeat was read since the last view. Building one takes long with many nodes. */
   private boolean upToDate;
@@ -109,19 +109,24 @@ final class KafkaViewTracker {
   /** Reports that this node cannot use the brokers, with a reason for the operator. */
   void reportIsolated(String reason) {
     upToDate = false;
+    long sinceMs =
+        view.cutOff() && !links.isEmpty() ? links.get(0).sinceMs() : System.currentTimeMillis();
     reportView(List.of(settings.get().node()), true);
-    if (link == null || !reason.equals(link.obstacle())) {
-      long sinceMs = link == null ? System.currentTimeMillis() : link.sinceMs();
-      link = new PeerLink(PeerLink.BROKERS, 0, settings.get().brokers(), false, sinceMs, reason);
-      listener.accept(new Arrival.Links(List.of(link)));
+    reportLinks(
+        List.of(
+            new PeerLink(PeerLink.BROKERS, 0, settings.get().brokers(), false, sinceMs, reason)));
+  }
+
+  private void reportLinks(List<PeerLink> current) {
+    if (!current.equals(links)) {
+      links = current;
+      listener.accept(new Arrival.Links(current));
     }
   }
 
-  void reportPresent() {
-    if (link != null) {
-      link = null;
-      listener.accept(new Arrival.Links(List.of()));
-    }
+  /** Reports that this node uses the brokers, and the members that a key makes unusable. */
+  void reportPresent(List<PeerLink> rejected) {
+    reportLinks(rejected);
     if (!upToDate) {
       upToDate = true;
       reportView(present(), false);

@@ -1,0 +1,51 @@
+package io.rulemaker.transport.kafka;
+
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.transport.identity.NodeIdentity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds the members that cannot be used because of a key. Only one thread may call it. */
+final class KeyRejections {
+  private final NodeIdentity identity;
+
+  /** When a heartbeat of each member last failed authentication, in monotonic ms. */
+  private final Map<String, Long> rejectedMs = new HashMap<>();
+
+  private final Map<String, Long> sinceWallMs = new HashMap<>();
+
+  KeyRejections(NodeIdentity identity) {
+    this.identity = identity;
+  }
+
+  /** Records a heartbeat that was not authentic. Anyone may have written its sender's name. */
+  void reject(String sender) {
+    if (identity.isMember(sender) && !sender.equals(identity.node())) {
+      rejectedMs.put(sender, KafkaChannel.monotonicMs());
+    }
+  }
+
+  /** Returns a link for each member that rejects this node, or is absent because it is rejected. */
+  List<PeerLink> links(List<String> present, KafkaSettings settings) {
+    long recentMs = KafkaChannel.monotonicMs() - settings.lossDetectionMs();
+    rejectedMs.entrySet().removeIf(it -> it.getValue() < recentMs || present.contains(it.getKey()));
+    Map<String, String> reasons = new TreeMap<>();
+    rejectedMs.keySet().forEach(member -> reasons.put(member, identity.whyUnknown(member)));
+    if (identity.isOutdated()) {
+      identity.list().entries().keySet().stream()
+          .filter(name -> identity.isMember(name) && !name.equals(identity.node()))
+          .forEach(member -> reasons.put(member, identity.whyRejected()));
+    }
+    sinceWallMs.keySet().retainAll(reasons.keySet());
+    return reasons.entrySet().stream()
+        .map(each -> link(each.getKey(), each.getValue(), settings))
+        .toList();
+  }
+
+  private PeerLink link(String member, String reason, KafkaSettings settings) {
+    long sinceMs = sinceWallMs.computeIfAbsent(member, any -> System.currentTimeMillis());
+    return new PeerLink(member, 0, settings.brokers(), false, sinceMs, PeerLink.REJECTED + reason);
+  }
+}
