@@ -170,6 +170,27 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
 
   /** The promotion replaces the history entry of the start that followed the migration. */
   @Test
+  void cloneInstanceReturnsToItsSourceOnceAfterTheTargetIsLost() {
+    String clone =
+        """
+        primitive db Dummy meta allow-migrate=true
+        clone dbs db meta clone-max=1
+        location second dbs 50: b
+        """;
+    start(clone);
+    configure(clone + "location home dbs 100: c\n");
+    cluster.performed.clear();
+
+    cluster.machine("c").powerOff();
+    cluster.run(30_000);
+    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+
+    assertRunsOn("b");
+    assertEquals(
+        List.of("start"), tasksOn("b").stream().filter(it -> !it.equals("monitor")).toList());
+  }
+
+  @Test
   void completedMigrationDoesNotRestartLaterCloneInstance() {
     start(migratableOn("c"));
     configure(migratableOn("a"));

@@ -83,7 +83,9 @@ final class MigrationHistory {
     }
     String id = history.resource.id;
     OperationEntry arrival = index.only(id, route.target, route::isArrival);
-    boolean sourceChanged = hasStateChangedSince(id, route.source, departure);
+    // Under its own ID, an anonymous instance would never be found to have moved on (ST-37c).
+    String sourceId = cluster.options().isRulemakerCluster() ? history.resource.historyId() : id;
+    boolean sourceChanged = hasStateChangedSince(sourceId, route.source, departure);
     boolean targetChanged = hasNewerState(id, route.target, arrival == null ? departure : arrival);
     if (sourceChanged && (arrival != null || targetChanged)) {
       return;
