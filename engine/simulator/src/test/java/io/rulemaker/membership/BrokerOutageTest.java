@@ -105,6 +105,19 @@ class BrokerOutageTest {
   }
 
   @Test
+  void waitsForOtherNodesAfterStartingJustAfterOutage() {
+    start();
+    cluster.setProperty("dc-deadtime", "2s");
+    interruptBrokers(20_000, "c", 8_000);
+    List.of("a", "b").forEach(name -> cluster.machine(name).powerOff());
+    cluster.run(21_000);
+    List.of("a", "b").forEach(name -> cluster.machine(name).start());
+    cluster.run(30_000);
+
+    assertEquals(List.of(), fencedNodes());
+  }
+
+  @Test
   void onlyMemberDoesNotFenceExecutorDuringOutage() {
     ScriptedCluster alone = new ScriptedCluster(ScriptedCluster.cib(true), "a");
     alone.virtual.network().useBrokers();

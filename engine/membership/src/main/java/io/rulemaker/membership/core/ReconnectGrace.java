@@ -27,7 +27,9 @@ public final class ReconnectGrace {
   private final Set<String> seen = new HashSet<>();
   private Set<String> present = Set.of();
   private boolean brokered;
-  private boolean isolated;
+
+  /** A service that is starting cannot know whether an outage has just ended. */
+  private boolean isolated = true;
 
   /** Until when the nodes that were never seen count as present, in ms. */
   private long unseenUntilMs = Long.MIN_VALUE;
@@ -43,7 +45,7 @@ public final class ReconnectGrace {
     seen.addAll(present);
     if (isolated && !view.cutOff()) {
       deadlinesMs.clear();
-      // A service that has started during the outage has no earlier view to continue from.
+      // A service that has just started has no earlier view to continue from.
       unseenUntilMs = self.nowMs() + graceMs();
     }
     isolated = view.cutOff();
