@@ -275,7 +275,8 @@ final class ServiceTracker {
     if (atMs >= gapEndMs) {
       states.stopped(instance, atMs, atMs); // The stop may be implied, as on a restarted guest.
       if (Integers.parse(limit, 1) <= 1
-          && states.activeOf(service).stream().noneMatch(states::isRunning)) {
+          && states.activeOf(service).stream()
+              .allMatch(it -> !states.isRunning(it) && it.resource().equals(instance.resource()))) {
         states.down(service, atMs);
       }
       detectOutage(service, atMs);

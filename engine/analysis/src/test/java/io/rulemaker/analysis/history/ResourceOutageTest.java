@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,17 @@ class ResourceOutageTest extends TimelineScript {
     operation(30_000, "start", "web", "s2", 0, 19_000, Map.of("clone_max", "2"));
 
     assertEquals(web("s1", "s2", 13_000, 13_000, 30_000), outages());
+  }
+
+  @Test
+  void startOfUniqueInstanceDoesNotShowThatAnotherOneIsDown() {
+    webRunsOn("s1");
+    loss(10_000, "s1");
+    join(11_000, "s1", Holder.connected("s1", "web:1"));
+
+    operation(13_000, "start", "web:0", "s2", 0, 1_000, Map.of("clone_max", "1"));
+
+    assertEquals(List.of(), outages());
   }
 
   @Test
