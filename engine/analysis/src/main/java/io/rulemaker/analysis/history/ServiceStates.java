@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -283,15 +284,21 @@ final class ServiceStates {
     down(service, startMs, run -> run.downSinceMs() != ONGOING);
   }
 
-  /** Reverts {@link #down} for the interruption that includes the given time. */
-  void retractDown(String service, long atMs) {
+  /**
+   * Reverts {@link #down} for the interruption that includes the given time.
+   *
+   * @param assumed selects the times at which an outage may only have been assumed
+   */
+  void retractDown(String service, long atMs, LongPredicate assumed) {
     long lastBeginMs =
         runsOf(service)
             .mapToLong(run -> run.fromMs)
             .filter(fromMs -> fromMs <= atMs)
             .max()
             .orElse(ONGOING);
-    runsOf(service).filter(run -> run.downMs > lastBeginMs).forEach(run -> run.downMs = ONGOING);
+    runsOf(service)
+        .filter(run -> run.downMs > lastBeginMs && assumed.test(run.downMs))
+        .forEach(run -> run.downMs = ONGOING);
   }
 
   /**

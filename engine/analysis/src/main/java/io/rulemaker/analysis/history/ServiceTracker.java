@@ -40,6 +40,9 @@ final class ServiceTracker {
   /** The instances on executors that are unknown only because the leader has no quorum. */
   private final Set<Instance> awaitingQuorum = new HashSet<>();
 
+  /** When each node was first lost since the last gap. */
+  private final Map<String, Long> firstLostMs = new HashMap<>();
+
   /** When the last gap in the recording ended. */
   private long gapEndMs;
 
@@ -81,6 +84,7 @@ final class ServiceTracker {
     states.unobservedSince(sinceMs);
     states.activeOn(node -> true).forEach(each -> states.unknown(each, sinceMs, ONGOING));
     absences.clear();
+    firstLostMs.clear();
     unreported.clear();
     awaitingQuorum.clear();
     for (Holder holder : holders) {
@@ -89,6 +93,7 @@ final class ServiceTracker {
       }
       if (holder.contact() == Holder.Contact.LOST) {
         absences.put(holder.node(), new Absence(Cause.LOST, sinceMs, untilMs));
+        firstLostMs.put(holder.node(), untilMs);
       } else if (holder.contact() == Holder.Contact.LEFT) {
         absences.put(holder.node(), new Absence(Cause.LEFT, sinceMs, untilMs));
       }
@@ -165,7 +170,9 @@ final class ServiceTracker {
   void absent(String node, Cause cause, long contactMs, long atMs) {
     absences.put(node, new Absence(cause, contactMs, atMs));
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
-    if (cause != Cause.LOST) {
+    if (cause == Cause.LOST) {
+      firstLostMs.putIfAbsent(node, contactMs);
+    } else {
       unreported.remove(node);
     }
     for (Instance instance : states.activeOn(node::equals)) {
@@ -309,7 +316,9 @@ final class ServiceTracker {
   /** Handles an instance that is running or held, although its node may have counted as down. */
   private void retractAssumedOutage(Instance instance, long atMs) {
     if (!fencingEnabled && states.isActive(instance) && !states.isRunning(instance)) {
-      states.retractDown(instance.service(), atMs);
+      long lostMs = firstLostMs.getOrDefault(instance.node(), ONGOING);
+      states.retractDown(
+          instance.service(), atMs, downMs -> downMs >= lostMs || downMs <= gapEndMs);
     }
   }
 

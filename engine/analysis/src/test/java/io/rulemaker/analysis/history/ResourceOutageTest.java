@@ -160,6 +160,17 @@ class ResourceOutageTest extends TimelineScript {
   }
 
   @Test
+  void withoutFencingKeepsOutageThatEndedWhileItsNewNodeRestarted() {
+    disableFencing();
+    webRunsOn("s1");
+    loss(10_000, "s1");
+    join(30_000, "s2", holder("s2"));
+    operation(31_000, "probe", "web", "s2", 0, 100);
+
+    assertEquals(web("s1", "s2", 9_000, 10_000, 31_000), outages());
+  }
+
+  @Test
   void startOfUniqueInstanceDoesNotShowThatAnotherOneIsDown() {
     webRunsOn("s1");
     loss(10_000, "s1");
