@@ -6,6 +6,7 @@ import static io.rulemaker.controller.report.Timeline.ONGOING;
 
 import io.rulemaker.analysis.history.Observation.State;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
@@ -304,6 +305,12 @@ final class ServiceTracker {
       states.running(instance, toMs, request.recurring());
     } else if (request.is(Task.MONITOR)) {
       states.monitorFailed(instance, fromMs - request.intervalMs(), toMs, request.recurring());
+      boolean monitored =
+          instance.equals(Observation.serviceOf(request.resource(), request.node()))
+              || !request.isUnexpectedExitCode(ExitCode.PROMOTED);
+      if (request.recurring() && monitored) {
+        states.held(instance); // A late report is older than the holds that its node has reported.
+      }
     } else {
       // A service keeps running on the source while it is being copied to the target.
       states.interrupted(instance, request.is(Task.MIGRATE_TO) ? toMs : fromMs, toMs);

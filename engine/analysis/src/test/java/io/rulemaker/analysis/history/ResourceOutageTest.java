@@ -171,6 +171,22 @@ class ResourceOutageTest extends TimelineScript {
   }
 
   @Test
+  void lateMonitorFailureDoesNotDateOutageBeforeTheStop() {
+    webRunsOn("s1");
+    newLeader(20_000, lostNode("s1"));
+    join(40_000, "s1");
+    Map<String, String> none = Map.of();
+    report(
+        40_000, "monitor", "web", "s1", none, OperationResult.done(1).endedAt(BEGIN_MS + 15_000));
+    report(
+        40_000, "monitor", "web", "s1", none, OperationResult.done(0).endedAt(BEGIN_MS + 25_000));
+    delayedStop(40_000, "s1", 28_000);
+    operation(41_000, "start", "web", "s1", 0, 100);
+
+    assertEquals(web("s1", "s1", 28_000, 28_000, 41_000), outages());
+  }
+
+  @Test
   void startOfUniqueInstanceDoesNotShowThatAnotherOneIsDown() {
     webRunsOn("s1");
     loss(10_000, "s1");
