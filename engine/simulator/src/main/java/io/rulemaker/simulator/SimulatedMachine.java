@@ -102,6 +102,10 @@ public final class SimulatedMachine {
 
   /** Updates the member list in this machine's node file, as the node service does. */
   void updateMembers(Members members) {
+    if (quorum.votes().entrySet().stream()
+        .anyMatch(each -> each.getValue() != 1 && !members.names().contains(each.getKey()))) {
+      return; // The file would be invalid, so the service only warns, and the votes stay in effect.
+    }
     Map<String, Integer> votes = new TreeMap<>();
     members.names().forEach(one -> votes.put(one, quorum.votes().getOrDefault(one, 1)));
     quorum =
