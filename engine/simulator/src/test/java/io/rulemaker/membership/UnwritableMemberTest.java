@@ -10,11 +10,13 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.simulator.SimulatedDisk;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +208,27 @@ class UnwritableMemberTest {
     assertEquals(term, cluster.machine("a").state().term());
     assertEquals(Set.of("a", "b", "c", "d"), Set.copyOf(cluster.machine("a").state().members()));
     assertEquals(Set.of("a"), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void slowMembersJoinALeaderThatHasQuorumAloneWithoutEndlessElections() {
+    var votes =
+        new QuorumCounter.Settings(
+            Map.of("a", 3, "b", 1, "c", 1), false, false, false, null, 0, false);
+    cluster = new ScriptedCluster(votes, ScriptedCluster.cib(false));
+    cluster.startAll();
+    cluster.settle();
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(20_000);
+    cluster.setDiskLatency(400);
+    cluster.heal();
+    cluster.run(40_000);
+    long term = cluster.machine("a").state().term();
+
+    cluster.run(5_000);
+
+    assertEquals(term, cluster.machine("a").state().term());
+    assertEquals("a", cluster.machine("c").state().leader());
   }
 
   private SimulatedDisk disk(String node) {

@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusScope;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.JoinElections;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
@@ -28,6 +29,7 @@ record JoinEvaluation(
     Disk disk,
     Quorum quorum,
     StatusReplica replica,
+    JoinElections elections,
     Term term,
     CommittedCib committed,
     FencingCoordinator fencings,
@@ -50,7 +52,7 @@ record JoinEvaluation(
    * Returns whether admitting the node requires a new election, because the node has newer state
    * than the leader. Newer state is a newer configuration, a ticket grant that was assumed to have
    * expired, or a more recently confirmed status of an absent node. A leader with quorum ignores
-   * the status of the nodes that it is fencing.
+   * the status of the nodes that it is fencing, and holds only one election for each status.
    */
   boolean needsNewTerm(String node, FetchResponse state) {
     VoteResponse vote = state.vote();
@@ -58,9 +60,11 @@ record JoinEvaluation(
         && vote.version().writtenIn() != term.number()) {
       return true; // The leader's first commit ends this.
     }
-    if (vote.recovering() && term.quorate()) {
-      return false; // It may be unable to vote, and then no election would adopt its state.
-    }
+    return hasNewerStatus(node, state) && (!term.quorate() || elections.request(node, vote));
+  }
+
+  private boolean hasNewerStatus(String node, FetchResponse state) {
+    VoteResponse vote = state.vote();
     if (replication.holdsExpiredGrants(vote.instance())) {
       return true;
     }

@@ -53,6 +53,7 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
             member.disk(),
             member.quorum(),
             member.replica(),
+            member.joinElections(),
             term,
             leader.committed(),
             leader.fencings(),
