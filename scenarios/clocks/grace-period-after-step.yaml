@@ -5,7 +5,7 @@ cluster: |
   node 3: n3
   primitive web Dummy op monitor interval=10s
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
-policies: [../../docs/library/lost-node-grace-period/policy.drl]
+policies: [../../docs/library/lost-node-grace-period/lost-node-grace-period.drl]
 invariants: {no-needless-outage: true}
 steps:
   - clock-step: {node: [n1, n2, n3], forward: 5m}

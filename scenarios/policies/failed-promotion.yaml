@@ -8,7 +8,7 @@ cluster: |
   primitive ip Dummy op monitor interval=10s
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   colocation ip-with-db inf: ip db-clone:Promoted
-policies: [../../docs/library/promotion-only-with-small-lag/policy.drl]
+policies: [../../docs/library/promotion-only-with-small-lag/promotion-only-with-small-lag.drl]
 invariants:
   no-oscillation: true
 

@@ -15,7 +15,7 @@ cluster: |
   order disk-before-mail Mandatory: disk mail
   rsc_defaults resource-stickiness=100
   property time-zone=UTC
-policies: [../policy.drl]
+policies: [../advisory-ordering-at-night.drl]
 invariants:
   must-run: [shop, mail]
 start: 2026-01-01T05:58Z

@@ -15,7 +15,7 @@ cluster: |
   colocation report-with-license inf: report license
   location license-on-n1 license 50: n1
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../colocation-only-to-start.drl]
 steps:
   - step: only the marked service outlives the license server
     stop: license

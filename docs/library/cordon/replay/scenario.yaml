@@ -15,7 +15,7 @@ cluster: |
   location shop-on-n2 shop 10: n2
   property policy-stop-limit=100%
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../cordon.drl]
 steps:
   - expect: {running: {mail: n1, shop: n2}}
   - node-attribute: {node: n2, name: cordon, value: "true"}

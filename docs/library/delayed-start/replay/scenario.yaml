@@ -10,7 +10,7 @@ cluster: |
   group shop shop-ip shop-app meta starts-after=db
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../delayed-start.drl]
 steps:
   - expect: {promoted: {db: n1}, stopped: shop}
   - wait: 100s

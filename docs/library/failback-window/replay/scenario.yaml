@@ -11,7 +11,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location shop-on-n1 shop 100: n1
   property time-zone=UTC
-policies: [../policy.drl]
+policies: [../failback-window.drl]
 invariants:
   must-run: [shop]
 start: 2026-01-01T01:57Z

@@ -11,7 +11,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location shop-not-on-n3 shop -inf: n3
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../failover-limit.drl]
 steps:
   - node-lost: n1
     expect: {running: {shop: n2}}

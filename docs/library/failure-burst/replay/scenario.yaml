@@ -12,7 +12,7 @@ cluster: |
   location shop-on-n1 shop 10: n1
   location shop-on-n2 shop 5: n2
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../failure-burst.drl]
 invariants:
   must-run: [shop, cache-clone]
 steps:

@@ -13,7 +13,7 @@ cluster: |
   location shop-on-n1 shop 2: n1
   location mail-on-n1 mail 2: n1
   location shop-on-n2 shop 1: n2
-policies: [../policy.drl]
+policies: [../fewest-failures.drl]
 invariants:
   must-run: [shop, mail, cache-clone]
 steps:

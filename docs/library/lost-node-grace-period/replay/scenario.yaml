@@ -11,7 +11,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location shop-on-n1 shop 10: n1
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../lost-node-grace-period.drl]
 steps:
   - expect: {running: {shop: n1}, promoted: {db: n1}}
   - step: a short network failure

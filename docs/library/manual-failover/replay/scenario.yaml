@@ -10,7 +10,7 @@ cluster: |
   clone cache-clone cache
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../manual-failover.drl]
 steps:
   - service-fails: shop-app
     expect: {running: {shop: n1}}

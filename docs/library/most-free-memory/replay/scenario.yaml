@@ -13,7 +13,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location wiki-on-n1 wiki 10: n1
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../most-free-memory.drl]
 invariants:
   must-run: [shop, mail, wiki]
 steps:

@@ -12,7 +12,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location shop-on-n1 shop 50: n1
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../no-cascading-restart.drl]
 steps:
   - step: the database restarts, but the application does not
     service-fails: disk

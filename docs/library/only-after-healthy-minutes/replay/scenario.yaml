@@ -12,7 +12,7 @@ cluster: |
   location shop-on-n1 shop 1000: n1
   location db-on-n1 db-clone role=Promoted 100: n1
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../only-after-healthy-minutes.drl]
 invariants:
   must-run: [shop, db-clone]
 steps:

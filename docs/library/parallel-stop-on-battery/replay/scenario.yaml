@@ -9,7 +9,7 @@ cluster: |
   primitive shop-app Dummy op monitor interval=10s
   group shop shop-ip shop-app
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
-policies: [../policy.drl]
+policies: [../parallel-stop-on-battery.drl]
 timing: {operation: 20s}
 steps:
   - step: on mains power, the three stops take a minute

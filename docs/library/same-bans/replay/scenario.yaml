@@ -13,7 +13,7 @@ cluster: |
   location erp-not-on-n1 erp -inf: n1
   location reports-on-n1 reports 500: n1
   location reports-on-n2 reports 100: n2
-policies: [../policy.drl]
+policies: [../same-bans.drl]
 steps:
   - expect: {running: {erp: n2, reports: n2, cache: [n2, n3]}}
   - step: a member of the group reaches its migration threshold

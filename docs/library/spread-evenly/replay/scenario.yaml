@@ -14,7 +14,7 @@ cluster: |
   primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
   location all-on-n1 { w1 w2 w3 w4 } 50: n1
   rsc_defaults resource-stickiness=1
-policies: [../policy.drl]
+policies: [../spread-evenly.drl]
 invariants:
   must-run: [w1, w2, w3, w4, cache-clone]
 steps:

@@ -16,7 +16,7 @@ cluster: |
   location cache-on-n3 cache-clone 10: n3
   location backup-on-n2 backup 10: n2
   rsc_defaults resource-stickiness=100
-policies: [../policy.drl]
+policies: [../with-either-strictly.drl]
 invariants:
   together: {resource: backup, with: [db10, cache-clone]}
   may-stop: backup   # its partners do not move for it

@@ -214,7 +214,8 @@ final class PolicyCommand {
               description = "Start from this policy of the library (default: ${DEFAULT-VALUE}).")
           String name) {
     output.rejectXml();
-    if (PolicyCommand.class.getResource("project/" + name + "/policy.drl") == null
+    String file = name + ".drl";
+    if (PolicyCommand.class.getResource("project/" + name + "/" + file) == null
         || name.contains("/")) {
       throw NOT_FOUND.exception(
           "The library has no policy '%s'. See the list in docs/reference/policies.md.", name);
@@ -224,13 +225,13 @@ final class PolicyCommand {
         output,
         directory,
         Map.of(
-            name + ".drl",
-            template(name + "/policy.drl"),
+            file,
+            template(name + "/" + file),
             "tests.yaml",
             header.formatted("policy-test") + template(name + "/tests.yaml"),
             "scenario.yaml",
             header.formatted("scenario")
-                + template(name + "/replay/scenario.yaml").replace("../policy.drl", "."),
+                + template(name + "/replay/scenario.yaml").replace("../" + file, "."),
             "schemas/policy-test.schema.json",
             template("policy-test.schema.json"),
             "schemas/scenario.schema.json",

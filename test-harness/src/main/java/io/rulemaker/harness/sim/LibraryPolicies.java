@@ -26,7 +26,7 @@ public final class LibraryPolicies {
   }
 
   private static PolicySet compile(String name) {
-    String resource = "/io/rulemaker/cli/project/" + name + "/policy.drl";
+    String resource = "/io/rulemaker/cli/project/" + name + "/" + name + ".drl";
     try (InputStream in = LibraryPolicies.class.getResourceAsStream(resource)) {
       String text =
           new String(Objects.requireNonNull(in, resource).readAllBytes(), StandardCharsets.UTF_8);

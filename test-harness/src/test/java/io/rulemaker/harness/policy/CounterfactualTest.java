@@ -80,7 +80,7 @@ class CounterfactualTest {
     for (String name : TRIGGERS.keySet()) {
       sources.add(
           new PolicySource(
-              name + ".drl", Files.readString(Path.of("../docs/library", name, "policy.drl"))));
+              name + ".drl", Files.readString(Path.of("../docs/library", name, name + ".drl"))));
     }
     policies = PolicySet.of(sources);
   }

@@ -60,10 +60,11 @@ class LibraryExplorationTest {
   private static int explore(Path policy) throws IOException, InterruptedException {
     Path directory = Files.createDirectories(RESULTS.resolve(policy.getFileName()));
     String scenario = Files.readString(policy.resolve("replay/scenario.yaml"));
+    String file = policy.getFileName() + ".drl";
     String withoutSteps =
         scenario
             .substring(0, scenario.indexOf("\nsteps:"))
-            .replace("../policy.drl", policy.resolve("policy.drl").toAbsolutePath().toString());
+            .replace("../" + file, policy.resolve(file).toAbsolutePath().toString());
     Path start =
         Files.writeString(
             directory.resolve("cluster.yaml"), withoutSteps + "\nsteps: [{wait: 1s}]\n");

@@ -41,7 +41,7 @@ class LibraryTest {
   @MethodSource("policies")
   void libraryPolicyPassesItsTestsAndScenario(Path directory) throws Exception {
     UserPolicies user =
-        UserPolicies.compile(PolicySource.read(List.of(directory.resolve("policy.drl"))));
+        UserPolicies.compile(PolicySource.read(List.of(directory)));
     assertEquals(List.of(), user.warnings());
     for (PolicyTestFile.Outcome outcome :
         new PolicyTestFile(directory.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
@@ -82,7 +82,7 @@ class LibraryTest {
   @ParameterizedTest
   @MethodSource("policies")
   void libraryPolicyIsLinkedFromPolicyGuide(Path directory) throws IOException {
-    String link = "(../library/" + directory.getFileName() + "/policy.drl)";
+    String link = "(../library/%1$s/%1$s.drl)".formatted(directory.getFileName());
     assertTrue(Files.readString(Path.of("../docs/reference/policies.md")).contains(link), link);
   }
 }
