@@ -49,8 +49,8 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     if (type.is(Kind.FACT) && !event) {
       throw new Mistake(
           line,
-          "%s requires an event, but '%s' describes the current state; match an event from"
-              + " io.rulemaker.rules.event, such as OperationFailed or NodeLost",
+          "%s requires an event, but '%s' describes the current state; match an event"
+              + " such as OperationFailed or NodeLost",
           construct,
           type.name());
     }

@@ -70,11 +70,10 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
   private void checkType(AbstractClassTypeDeclarationDescr declaration) {
     String name = declaration.getTypeName();
     DeclaredType type = names.declared().get(name);
-    if (Vocabulary.ignoringImports(name) != null) {
+    if (Vocabulary.find(name) != null) {
       String remedy =
           type.isEvent()
-              ? "for windows and temporal operators, match an event from io.rulemaker.rules.event,"
-                  + " such as OperationFailed"
+              ? "for windows and temporal operators, match an event such as OperationFailed"
               : "choose another name for your own type";
       reject(declaration, "'%s' is a built-in type and cannot be declared; %s", name, remedy);
       return;

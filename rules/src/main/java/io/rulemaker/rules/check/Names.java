@@ -112,7 +112,7 @@ final class Names {
     } else {
       intended =
           WordSuggester.of(Vocabulary.simpleName(name), Vocabulary.simpleNames())
-              .map(simple -> Vocabulary.ignoringImports(simple).getName());
+              .map(simple -> Vocabulary.find(simple).getName());
     }
     intended = intended.filter(each -> name.startsWith("io.rulemaker."));
     intended.ifPresent(this::addImport);
@@ -120,8 +120,8 @@ final class Names {
         overridesBuiltIn() && name.startsWith("io.rulemaker.")
             ? "the built-in rules of this version use different facts: copy them again from"
                 + " 'rulemaker policy rules'"
-            : "a policy may import io.rulemaker.rules.fact.*, event.*, place.* and demand.*, and"
-                + " the Java classes listed in docs/reference/policies.md";
+            : "facts and conclusions need no import, and a policy may use only the Java classes"
+                + " listed in docs/reference/policies.md";
     String remedy = intended.map(each -> "did you mean '" + each + "'").orElse(general);
     return new Mistake(wanted.getLine(), "import '%s' is not allowed; %s", name, remedy)
         .diagnostic();
@@ -151,7 +151,7 @@ final class Names {
   /** Resolves a simple or qualified name to a class, or returns null if there is none. */
   Class<?> findClass(String name) {
     String[] parts = name.split("\\.", 2);
-    Class<?> outer = imported.get(parts[0]);
+    Class<?> outer = imported.computeIfAbsent(parts[0], Vocabulary::find);
     if (outer != null) {
       return parts.length == 1 ? outer : load(outer.getName() + "." + parts[1]);
     }
@@ -165,7 +165,7 @@ final class Names {
   /** Resolves a type name, ignoring type arguments; returns null if there is no such type. */
   Type find(String name) {
     String plain = name.replaceFirst("<.*>", "");
-    if (declared.containsKey(plain) && Vocabulary.ignoringImports(plain) == null) {
+    if (declared.containsKey(plain) && Vocabulary.find(plain) == null) {
       return Type.of(declared.get(plain));
     }
     Class<?> type = findClass(plain);
@@ -222,8 +222,7 @@ final class Names {
 
   /** Returns the remedy for a name that lacks only an import, or null for any other name. */
   String missingImport(String name) {
-    Class<?> type = Vocabulary.ignoringImports(name);
-    type = type != null ? type : load("java.util." + name);
+    Class<?> type = load("java.util." + name);
     return type == null ? null : "add import " + type.getName() + ";";
   }
 

@@ -157,13 +157,13 @@ public final class Vocabulary {
 
   /** Returns the record with this simple name, including those that only built-in rules use. */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
-    return Optional.<Class<?>>ofNullable(ignoringImports(name))
+    return Optional.<Class<?>>ofNullable(find(name))
         .filter(Class::isRecord)
         .map(type -> type.asSubclass(Record.class));
   }
 
-  /** Returns the type with this simple name from any vocabulary package, or null. */
-  static Class<?> ignoringImports(String name) {
+  /** Returns the type with this simple name, or null. These types need no import. */
+  public static Class<?> find(String name) {
     return SUBPACKAGES.stream()
         .<Class<?>>map(part -> load(ROOT + part + "." + name))
         .filter(Objects::nonNull)

@@ -14,8 +14,10 @@ import io.rulemaker.rules.runtime.Numbers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +54,8 @@ final class DrlAdapter {
           Comparisons.class.getName() + ".differsFromPattern",
           Comparisons.class.getName() + ".partsAsList");
 
+  private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z][A-Za-z]++\\b");
+
   private static final Pattern UNIFICATION =
       Pattern.compile("\\s*([\\w$]+)\\s*:=\\s*([\\w$.]+(?:\\(\\))?)\\s*");
 
@@ -68,7 +72,7 @@ final class DrlAdapter {
     DrlAdapter adapter = new DrlAdapter(parsed.descriptor());
     adapter.checkWindows();
     adapter.relocate(packageName);
-    adapter.addImports();
+    adapter.addImports(parsed.text());
     adapter.hideImpliedFacts();
     for (Code code : parsed.code()) {
       adapter.rewriteComparisons(code);
@@ -116,7 +120,15 @@ final class DrlAdapter {
     }
   }
 
-  private void addImports() {
+  private void addImports(String text) {
+    TYPE_NAME
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .<Class<?>>map(Vocabulary::find)
+        .filter(Objects::nonNull)
+        .forEach(type -> policy.addImport(new ImportDescr(type.getName())));
     for (Class<?> type : Vocabulary.IMPLICIT_TYPES) {
       if (policy.getClassAndEnumDeclarationDescrs().stream()
           .noneMatch(declared -> declared.getTypeName().equals(type.getSimpleName()))) {

@@ -29,7 +29,7 @@ class QuestionsTest {
   void acceptsExactlyTheFilledFieldsOfSubject() {
     Questions.SUBJECT_FIELDS.forEach(
         (type, filled) -> {
-          String phase = Vocabulary.simpleName(Vocabulary.ignoringImports(type).getPackageName());
+          String phase = Vocabulary.simpleName(Vocabulary.find(type).getPackageName());
           for (String field : List.of("resource", "node")) {
             String problems = problems(phase, type + "() Subject( $x : " + field + " )", "Seen()");
             assertEquals(

@@ -81,8 +81,8 @@ class VocabularyReferenceTest {
             """
             # Vocabulary of policies
 
-            What policies match and what they conclude; made from the records in `rules/`. How to \
-            use it: [policies.md](policies.md).
+            This page lists the facts that [policies](policies.md) match and the conclusions that they \
+            draw. None of them needs an import. It is generated from the records in `rules/`.
 
             ## What rules match
 
@@ -159,7 +159,6 @@ class VocabularyReferenceTest {
     String name = type.getSimpleName();
     Comment whole = Comment.before("public record " + name + "(", source);
     text.append("### ").append(name).append("\n\n");
-    text.append("`import ").append(type.getName()).append(";`\n\n");
     text.append(whole.text()).append("\n\n");
     table(text, type.getRecordComponents(), whole.parameters());
     if (!conclusion) {

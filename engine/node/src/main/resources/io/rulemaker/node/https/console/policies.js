@@ -6,8 +6,6 @@ import {get, post} from './server.js';
 import {t} from './messages.js';
 
 const EXAMPLE = `package site;
-import io.rulemaker.rules.fact.ConfiguredResource;
-import io.rulemaker.rules.place.LocationScore;
 
 rule "web prefers n1"
 when
