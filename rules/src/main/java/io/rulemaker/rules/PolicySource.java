@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,10 +24,17 @@ import java.util.stream.Stream;
 public record PolicySource(String file, String text) {
   private static final int DIGEST_BYTES = 8;
 
+  private static final String STRING = "\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+'";
+
   /** Matches a string (group 1) or a comment. The text need not be valid DRL. */
   private static final Pattern STRING_OR_COMMENT =
-      Pattern.compile(
-          "(\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]++|\\\\.)*+')|//[^\n]*+|/\\*(?s:.*?)(?:\\*/|\\z)");
+      Pattern.compile("(" + STRING + ")|//[^\n]*+|/\\*(?s:.*?)(?:\\*/|\\z)");
+
+  /** Matches the header of a rule with its name (group 1), or else a string. */
+  private static final Pattern RULE_OR_STRING =
+      Pattern.compile("(?<![\\w$.])rule\\b\\s*(" + STRING + "|\\w++)|" + STRING);
+
+  private static final Pattern PACKAGE = Pattern.compile("^\\W*package\\s+([\\w.]+)");
 
   /** Returns the file name without its directory, which identifies the policy in a cluster. */
   public String name() {
@@ -52,6 +61,23 @@ public record PolicySource(String file, String text) {
             .matcher(text)
             .replaceAll(
                 match -> match.group(1) != null ? "$0" : match.group().replaceAll("[^\n]+", " ")));
+  }
+
+  /** Returns the names of the rules in file order, even if the policy does not compile. */
+  public List<String> ruleNames() {
+    return RULE_OR_STRING
+        .matcher(withoutComments().text)
+        .results()
+        .map(match -> match.group(1))
+        .filter(Objects::nonNull)
+        .map(name -> name.replaceAll("^[\"']|[\"']$", ""))
+        .toList();
+  }
+
+  /** Returns the declared package, or an empty string, even if the policy does not compile. */
+  public String packageName() {
+    Matcher statement = PACKAGE.matcher(withoutComments().text);
+    return statement.find() ? statement.group(1) : "";
   }
 
   /** Returns a short digest of the text, in hexadecimal. */

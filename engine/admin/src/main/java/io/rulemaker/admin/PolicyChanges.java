@@ -1,5 +1,6 @@
 package io.rulemaker.admin;
 
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
@@ -7,6 +8,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.RemovedRules;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
@@ -28,7 +30,10 @@ import java.util.stream.Collectors;
 public final class PolicyChanges {
   private PolicyChanges() {}
 
-  /** Loads policies, replacing those with the same file name. */
+  /**
+   * Loads policies, replacing those with the same file name. Unless it is forced, the change fails
+   * if a replaced policy has another package and no rule in common with the new one.
+   */
   public static Change load(List<PolicySource> policies) {
     requireValidNames(policies);
     return context -> activate(context, policies);
@@ -73,10 +78,24 @@ public final class PolicyChanges {
       context.edit(
           (edit, state) -> {
             policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
+            if (!context.options().force()) {
+              rejectUnrelatedReplacement(state.cib().child("configuration"), edit.result());
+            }
             return "Loaded " + names(policies);
           });
     }
     disabled.forEach(policy -> enable(context, policy.file()));
+  }
+
+  private static void rejectUnrelatedReplacement(Element before, Element after) {
+    for (RemovedRules removed : RemovedRules.between(before, after)) {
+      if (removed.isReplacedByUnrelatedPolicy()) {
+        throw ALREADY_EXISTS.exception(
+            "A different policy is already loaded as '%s', and replacing it would remove %s. Rename"
+                + " the file to keep both, or use --force to replace it.",
+            removed.before().file(), removed.phrase());
+      }
+    }
   }
 
   /** Enables the named disabled policies, or all disabled policies if the list is empty. */

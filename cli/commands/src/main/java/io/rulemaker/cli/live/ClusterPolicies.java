@@ -24,7 +24,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       name = "load",
       description = {
         "Load policy files and activate them on all nodes at once. Replaces any policies with the"
-            + " same file name.",
+            + " same file name, and lists the rules that this removes. Replacing a policy that has"
+            + " another package and no rule in common requires --force.",
         "Policies are part of the configuration, so 'configure history', 'configure diff' and"
             + " 'configure undo' apply to them."
       })

@@ -71,6 +71,40 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertTrue(error.contains("Policy 'full.drl' not found"), error);
   }
 
+  @Test
+  void libraryPoliciesDoNotReplaceEachOther() {
+    ok("policy", "load", "../../docs/library/licensed-hosts");
+    ok("policy", "load", "../../docs/library/cordon");
+
+    assertEquals("licensed-hosts.drl: 1 rule\ncordon.drl: 1 rule\n", ok("policy", "list"));
+  }
+
+  @Test
+  void replacingUnrelatedPolicyRequiresForce() throws IOException {
+    ok("policy", "load", file.toString());
+    Files.writeString(file, NEVER_ON_N1.replace("site", "other").replace("nothing", "no"));
+
+    String error = refused(108, "policy", "load", file.toString());
+
+    assertTrue(error.contains("would remove the rule \"nothing new on n1\""), error);
+    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"));
+    ok("policy", "load", "--force", file.toString());
+    assertTrue(errors.contains("replacing full.drl removes the rule \"nothing new"), errors);
+  }
+
+  @Test
+  void replacementAndUndoListOnlyTheRemovedRules() throws IOException {
+    ok("policy", "load", file.toString());
+    Files.writeString(
+        file, NEVER_ON_N1 + "// rule \"old\"\nrule extra enabled false when then end");
+    ok("policy", "load", file.toString());
+    assertFalse(errors.contains("removes"), errors);
+
+    ok("configure", "undo", "--policies");
+
+    assertTrue(errors.contains("replacing full.drl removes the rule \"extra\"\n"), errors);
+  }
+
   /**
    * Right after a policy is removed, the leader still reports it as active. Loading the policy
    * again must succeed anyway.

@@ -205,6 +205,7 @@ public final class ChangeContext {
         continue;
       }
       accept(reply, description);
+      RemovedRules.between(before, edit.result()).forEach(removed -> warn(removed.warning()));
       undoWith(new ChangeResult.Undo(version.configuration(), null, null));
       if (options.undoAfterMs() > 0 && !options.dryRun()) {
         note(
