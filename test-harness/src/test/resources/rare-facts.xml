@@ -37,7 +37,7 @@
         <nvpair id="b" name="fail-count-expiring#monitor_10000" value="2"/>
         <nvpair id="c" name="last-failure-expiring#monitor_10000" value="990"/>
         <nvpair id="d" name="master-db:0" value="5"/>
-      </instance_attributes></transient_attributes>
+      </instance_attributes><attribute_ages><age name="master-db:0" since="900"/></attribute_ages></transient_attributes>
       <lrm id="1"><lrm_resources>
       <lrm_resource id="ignored" class="ocf" provider="heartbeat" type="Dummy">
         <lrm_rsc_op id="ignored_last_failure_0" operation="monitor" interval="10000" call-id="2" rc-code="1" op-status="0"

@@ -430,6 +430,7 @@ public final class Controller {
     timer.decided();
     eventsAtDecision = history.count();
     decision = result;
+    result.attributeAges().forEach(cib::setAttributeAges);
     settings = new Settings(new Options(result.properties(), (problem, remedy) -> {}));
     current = transitions.begin(++decisions, result, settings, step);
     List<String> texts = lastCauses.stream().map(Trigger::text).distinct().toList();

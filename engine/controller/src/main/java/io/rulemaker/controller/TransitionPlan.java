@@ -16,6 +16,7 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.policy.PolicyReport;
+import io.rulemaker.scheduler.status.AttributeAges;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param placementDependent whether custom policies depend on where resources run
  * @param wakeUpAt when a time condition of a custom policy requires a decision, in epoch seconds; 0
  *     if none does within {@link WakeUp#HORIZON_SECONDS}
+ * @param attributeAges the stamps that the leader must store, by node and attribute name
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
  * @param activeInstances the history ids of the primitives that are active or still need a stop, by
@@ -60,6 +62,7 @@ public record TransitionPlan(
     boolean timeDependent,
     boolean placementDependent,
     long wakeUpAt,
+    Map<String, Map<String, AttributeAges.Stamp>> attributeAges,
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
     Map<String, Set<String>> activeInstances,
@@ -116,6 +119,7 @@ public record TransitionPlan(
                         || user.match(NodeCapacity.class))
             .isPresent(),
         WakeUp.after(decision, dependence),
+        AttributeAges.updates(cluster),
         nodes,
         ActionNames.resourceNames(cluster),
         activeInstances(cluster),

@@ -16,6 +16,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.status.AttributeAges;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -346,6 +347,11 @@ final class WorkingCib {
 
   void setAttribute(String node, String name, @Nullable String value) {
     nodeState(node).setAttribute(name, value);
+    statusChanged();
+  }
+
+  void setAttributeAges(String node, Map<String, AttributeAges.Stamp> stamps) {
+    nodeState(node).setAttributeAges(stamps);
     statusChanged();
   }
 

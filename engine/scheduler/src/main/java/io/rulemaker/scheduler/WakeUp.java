@@ -1,9 +1,11 @@
 package io.rulemaker.scheduler;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.TimeConditions;
+import io.rulemaker.scheduler.status.AttributeAges;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +43,9 @@ public final class WakeUp {
   private List<Set<Object>> harmless;
 
   private int trialsLeft;
+
+  /** The input of trial decisions; null before the first. */
+  private Element trialCib;
 
   private WakeUp(Cluster cluster, TimeDependence dependence) {
     this.cluster = cluster;
@@ -127,6 +132,9 @@ public final class WakeUp {
 
   private boolean decidesToActAt(long time) {
     trialsLeft--;
-    return hasActions(trials.decide(new ClusterSnapshot(cluster.cib, time)));
+    if (trialCib == null) {
+      trialCib = AttributeAges.updatedCib(cluster);
+    }
+    return hasActions(trials.decide(new ClusterSnapshot(trialCib, time)));
   }
 }

@@ -9,6 +9,7 @@ import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.event.ResourceMoved;
+import io.rulemaker.rules.fact.AttributeAge;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -55,6 +56,7 @@ public final class Vocabulary {
               Stream.of(
                   ClusterNode.class,
                   NodeAttribute.class,
+                  AttributeAge.class,
                   NodeCapacity.class,
                   ConfiguredResource.class,
                   ResourceMeta.class,

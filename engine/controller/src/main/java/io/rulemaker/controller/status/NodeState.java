@@ -4,10 +4,12 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.ExecutorNodes;
+import io.rulemaker.scheduler.status.AttributeAges;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +264,9 @@ public record NodeState(Element xml) {
   public void setAttribute(
       String name, @Nullable String value, boolean forAgents, @Nullable String setId) {
     Element pair = findPair(name, forAgents);
+    if (!forAgents && pair != null && !Objects.equals(value, pair.get("value"))) {
+      AttributeAges.reset(xml, name);
+    }
     if (pair != null && value == null) {
       pair.detach();
     } else if (pair != null) {
@@ -272,6 +277,11 @@ public record NodeState(Element xml) {
           .getOrCreateChild(block(forAgents), set)
           .addPair(set + "-" + name, name, value);
     }
+  }
+
+  /** Replaces the times at which the attributes received their values. */
+  public void setAttributeAges(Map<String, AttributeAges.Stamp> stamps) {
+    AttributeAges.write(xml, stamps);
   }
 
   private @Nullable Element findPair(String name, boolean forAgents) {

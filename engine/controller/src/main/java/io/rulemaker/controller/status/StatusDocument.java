@@ -2,6 +2,7 @@ package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.scheduler.status.AttributeAges;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -272,14 +273,15 @@ public final class StatusDocument {
     return status.getOrCreateChild("tickets").getOrCreateChild("ticket_state", ticket);
   }
 
-  /** Removes the parameter digests, which could be used to confirm a guessed password. */
+  /** Removes the digests of values, which could be used to confirm a guessed password. */
   public static void removeDigests(Element status) {
     status.walk(
         element -> {
           element
               .set("op-digest", null)
               .set("op-restart-digest", null)
-              .set("op-secure-digest", null);
+              .set("op-secure-digest", null)
+              .set(AttributeAges.DIGEST, null);
           element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
         });
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.place;
 
+import io.rulemaker.rules.fact.AttributeAge;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeUptime;
@@ -27,6 +28,9 @@ public final class ClockFacts {
     long elapsed = time - cluster.now;
     if (fact instanceof NodeUptime uptime) {
       return new NodeUptime(uptime.node(), uptime.seconds() + elapsed);
+    }
+    if (fact instanceof AttributeAge age) {
+      return new AttributeAge(age.node(), age.name(), age.value(), age.seconds() + elapsed);
     }
     if (fact instanceof LastStart start) {
       return new LastStart(

@@ -7,6 +7,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.AttributeAge;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.LastPromotion;
@@ -28,6 +29,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.AttributeAges;
 import io.rulemaker.scheduler.status.InterruptedStops;
 import io.rulemaker.scheduler.status.LastKnownLocations;
 import io.rulemaker.scheduler.status.StatusReader;
@@ -121,6 +123,7 @@ public final class UserFacts {
     Set<Object> facts =
         new LinkedHashSet<>(new UserFacts(cluster, cluster.policies, Scope.ALL).collect());
     facts.addAll(EventFacts.of(cluster, ClusterEvent.TYPES));
+    facts.addAll(AttributeAges.facts(cluster));
     return List.copyOf(facts);
   }
 
@@ -143,6 +146,9 @@ public final class UserFacts {
   private List<Object> collectCommon(boolean withInterrupted) {
     addClusterFacts();
     cluster.nodes.forEach(this::addNode);
+    if (observed && policies != null && policies.match(AttributeAge.class)) {
+      facts.addAll(AttributeAges.facts(cluster));
+    }
     cluster.resources.forEach(top -> addTree(top, withInterrupted));
     if (observed && isUsedByPolicy(NodeCapacity.class)) {
       facts.addAll(new CapacityFacts(cluster).facts());
