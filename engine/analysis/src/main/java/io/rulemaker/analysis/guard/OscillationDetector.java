@@ -7,7 +7,9 @@ import io.rulemaker.cib.WorkingCopy;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.TimeDependence;
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.LastPromotion;
+import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -16,7 +18,9 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.UserFacts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,11 +29,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Detects custom policies that move services back and forth without any external event. It
  * simulates successive decisions on a copy of the cluster, with the clock stopped, until no service
- * moves. If an earlier placement recurs, the services would move forever.
+ * moves. If an earlier placement recurs, and the policies see the same history as they did then,
+ * the services would move forever.
  *
  * <p>A detector keeps its copy and its scheduler session, so that the next check of the same CIB
  * reads only what has changed. Not thread-safe.
@@ -41,9 +47,21 @@ public final class OscillationDetector {
    */
   private static final int MAX_SCHEDULER_RUNS = 8;
 
+  private static final List<Class<? extends Record>> HISTORY =
+      Stream.concat(Stream.of(LastStart.class, LastPromotion.class), ClusterEvent.TYPES.stream())
+          .toList();
+
   private final PolicySet policies;
   private final SchedulerSession session;
   private final WorkingCopy cib = new WorkingCopy();
+
+  /**
+   * What the rules see before a decision.
+   *
+   * @param placement the nodes of each service
+   * @param history the matched facts that actions change, even if they restore a placement
+   */
+  private record State(Map<String, Set<String>> placement, Set<Object> history) {}
 
   /** Creates a detector for the decisions that are made with the given policies. */
   public OscillationDetector(PolicySet policies) {
@@ -64,14 +82,14 @@ public final class OscillationDetector {
     if (policies.user().isEmpty() || !moves(cluster)) {
       return;
     }
-    List<Map<String, Set<String>>> placements = placements(snapshot, decision);
-    Set<String> oscillating = findOscillating(placements);
+    List<State> states = states(snapshot, decision);
+    Set<String> oscillating = findOscillating(states);
     if (oscillating.isEmpty() || oscillates(snapshot, PolicySet.builtIn())) {
       return; // The cluster converges, or custom policies are not the cause.
     }
     String moved = oscillating.iterator().next();
-    Map<String, Set<String>> last = placements.get(placements.size() - 1);
-    Map<String, Set<String>> before = placements.get(placements.size() - 2);
+    Map<String, Set<String>> last = states.get(states.size() - 1).placement;
+    Map<String, Set<String>> before = states.get(states.size() - 2).placement;
 
     String problem =
         ": %s would move back and forth between %s and %s at every decision"
@@ -84,7 +102,7 @@ public final class OscillationDetector {
   private static boolean oscillates(ClusterSnapshot snapshot, PolicySet policies) {
     OscillationDetector other = new OscillationDetector(policies);
     Decision decision = new Scheduler(policies).schedule(snapshot);
-    return !other.findOscillating(other.placements(snapshot, decision)).isEmpty();
+    return !other.findOscillating(other.states(snapshot, decision)).isEmpty();
   }
 
   /** Returns whether a healthy service on an available node is about to be moved or demoted. */
@@ -102,17 +120,17 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the placement of all services before the given decision, after it, and after each
-   * simulated one. Returns an empty list if the cluster reaches a state with no pending actions.
+   * Returns the state before the given decision, after it, and after each simulated one. Returns an
+   * empty list if the cluster reaches a state with no pending actions.
    */
-  private List<Map<String, Set<String>>> placements(ClusterSnapshot snapshot, Decision first) {
-    List<Map<String, Set<String>>> all = new ArrayList<>(List.of(placement(first.cluster())));
+  private List<State> states(ClusterSnapshot snapshot, Decision first) {
+    List<State> all = new ArrayList<>(List.of(state(first.cluster())));
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
     Simulation simulation = new Simulation(session, request, List.of(), snapshot.now());
     try {
       Optional<Cluster> cluster = simulation.beginWith(cib.resetTo(snapshot.cib()), first);
       while (cluster.isPresent()) {
-        all.add(placement(cluster.get()));
+        all.add(state(cluster.get()));
         if (isConclusive(all)) {
           return all;
         }
@@ -125,11 +143,19 @@ public final class OscillationDetector {
   }
 
   /** Returns whether the last run moved nothing, revealed an oscillation, or reached the limit. */
-  private boolean isConclusive(List<Map<String, Set<String>>> placements) {
-    int last = placements.size() - 1;
+  private boolean isConclusive(List<State> states) {
+    int last = states.size() - 1;
     return last == MAX_SCHEDULER_RUNS
-        || placements.get(last).equals(placements.get(last - 1))
-        || !findOscillating(placements).isEmpty();
+        || states.get(last).placement.equals(states.get(last - 1).placement)
+        || !findOscillating(states).isEmpty();
+  }
+
+  private State state(Cluster cluster) {
+    List<Class<? extends Record>> matched =
+        policies.user().stream().flatMap(user -> HISTORY.stream().filter(user::match)).toList();
+    Set<Object> history = new HashSet<>(matched.isEmpty() ? List.of() : UserFacts.of(cluster));
+    history.removeIf(fact -> !matched.contains(fact.getClass()));
+    return new State(placement(cluster), history);
   }
 
   private static Map<String, Set<String>> placement(Cluster cluster) {
@@ -150,23 +176,19 @@ public final class OscillationDetector {
 
   /**
    * Returns the oscillating services. A service oscillates if its move in the final simulated run
-   * restored an earlier placement. This test is skipped if policies match past events, because such
-   * policies may decide differently the second time. A service also oscillates if it moved in at
-   * least half of {@link #MAX_SCHEDULER_RUNS} runs.
+   * restored an earlier state. A service also oscillates if it moved in at least half of {@link
+   * #MAX_SCHEDULER_RUNS} runs.
    */
-  private Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
-    int last = placements.size() - 1;
+  private Set<String> findOscillating(List<State> states) {
+    int last = states.size() - 1;
     if (last < 1) {
       return Set.of();
     }
-    boolean recurs =
-        TimeDependence.of(policies).eventTypes().isEmpty()
-            && placements.subList(0, last - 1).contains(placements.get(last));
+    boolean recurs = states.subList(0, last - 1).contains(states.get(last));
     Set<String> oscillating = new TreeSet<>();
-    for (String resource : placements.get(last).keySet()) {
-      boolean moved = moved(placements, resource, last);
-      long moves =
-          IntStream.rangeClosed(1, last).filter(i -> moved(placements, resource, i)).count();
+    for (String resource : states.get(last).placement.keySet()) {
+      boolean moved = moved(states, resource, last);
+      long moves = IntStream.rangeClosed(1, last).filter(i -> moved(states, resource, i)).count();
       if (recurs && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
         oscillating.add(resource);
       }
@@ -174,10 +196,10 @@ public final class OscillationDetector {
     return oscillating;
   }
 
-  private static boolean moved(
-      List<Map<String, Set<String>>> placements, String resource, int decision) {
+  private static boolean moved(List<State> states, String resource, int decision) {
     return !Objects.equals(
-        placements.get(decision).get(resource), placements.get(decision - 1).get(resource));
+        states.get(decision).placement.get(resource),
+        states.get(decision - 1).placement.get(resource));
   }
 
   private static String places(Set<String> nodes) {
