@@ -57,6 +57,10 @@ record CallChecker(
       Concatenations.rejectAsNumber(arguments.get(0));
       return Type.NUMBER;
     }
+    if (name.equals("compareVersions")) {
+      checkArguments(name, List.of(List.of(Type.TEXT, Type.TEXT)));
+      return Type.NUMBER;
+    }
     if (names().ownerOfStatic(name) != null) {
       return staticMethod(names().ownerOfStatic(name).getCanonicalName());
     }
@@ -74,7 +78,7 @@ record CallChecker(
   }
 
   private Mistake unknownFunction(String fallback) {
-    List<String> known = new ArrayList<>(List.of("number", "insertLogical"));
+    List<String> known = new ArrayList<>(List.of("number", "compareVersions", "insertLogical"));
     names().functions().forEach(function -> known.add(function.getName()));
     return mistake(
         call, "unknown function '%s'; %s", name, WordSuggester.proposal(name, known, fallback));

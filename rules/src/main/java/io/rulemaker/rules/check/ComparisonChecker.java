@@ -128,10 +128,36 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     }
     if (!comparison.isRelational()) {
       rule.refer(type.meaning(), right);
-    } else if (type.is(Kind.TEXT)
-        && Expressions.literal(right) instanceof String text
-        && Expressions.number(text) == null
-        && text.matches("[+-]?[\\d.]*\\d\\s*[A-Za-z%]*")) {
+    } else if (type.is(Kind.TEXT) && other.is(Kind.TEXT) && type.meaning() == null) {
+      warnAboutTextOrder(right);
+    }
+  }
+
+  /** Warns about {@code <} or {@code >} on strings, unless a literal shows which order is meant. */
+  private void warnAboutTextOrder(Expression right) {
+    RuleAnalysis rule = expressions.rule();
+    int line = ParsedPolicy.line(right);
+    Expression left = comparison.left();
+    Object literal = Expressions.literal(Expressions.literal(right) == null ? left : right);
+    String versions =
+        "compareVersions( %s, %s ) %s 0"
+            .formatted(source(left), source(right), comparison.operator());
+    if (!(literal instanceof String text)) {
+      rule.warn(
+          line,
+          "orders two strings, so the version 2.10.0 is less than 2.8.0; write number( %s ) %s"
+              + " number( %s ) for numbers, %s for versions, or use compareTo for text",
+          source(left),
+          comparison.operator(),
+          source(right),
+          versions);
+    } else if (text.matches("v?\\d+\\.\\d+([.-].*)?")) {
+      rule.warn(
+          line,
+          "does not compare \"%s\" as a version; write %s, or a number without quotes",
+          text,
+          versions);
+    } else if (Expressions.number(text) == null && text.matches("[+-]?[\\d.]*\\d\\s*[A-Za-z%]*")) {
       rule.warn(
           line,
           "compares alphabetically with \"%s\", which is not a number; write a number without a"

@@ -209,11 +209,11 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
                 .anyMatch(name -> parsedVariables.contains(name.getNameAsString())));
   }
 
-  /** Returns whether an expression is a number that is computed with {@code number}. */
+  /** Returns whether an expression is computed with a function whose result can be missing. */
   static boolean parsesNumber(Expression expression) {
     return isNumber(expression)
         && expression.findAll(MethodCallExpr.class).stream()
-            .anyMatch(call -> call.getNameAsString().equals("number"));
+            .anyMatch(call -> call.getNameAsString().matches("number|compareVersions"));
   }
 
   private static boolean isNegated(Node node) {

@@ -11,6 +11,7 @@ import io.rulemaker.rules.check.ParsedPolicy.Code;
 import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.runtime.Comparisons;
 import io.rulemaker.rules.runtime.Numbers;
+import io.rulemaker.rules.runtime.Versions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ final class DrlAdapter {
   private static final List<String> IMPLICIT_FUNCTIONS =
       List.of(
           Numbers.class.getName() + ".number",
+          Versions.class.getName() + ".compareVersions",
           Comparisons.class.getName() + ".compareNumerically",
           Comparisons.class.getName() + ".isMissingNumber",
           Comparisons.class.getName() + ".matchesPattern",
