@@ -127,8 +127,9 @@ final class CodeParser {
   }
 
   /** Adds the tokens of some code to a list, without semicolons, which are optional in a policy. */
-  private static void scan(String code, List<Token> into) {
-    var lexer = new GeneratedMvelParserTokenManager(new SimpleCharStream(Providers.provider(code)));
+  private void scan(String code, List<Token> into) {
+    SimpleCharStream input = new SimpleCharStream(Providers.provider(code));
+    var lexer = new GeneratedMvelParserTokenManager(input);
     try {
       for (Token token = lexer.getNextToken(); token.kind != EOF; token = lexer.getNextToken()) {
         if (token.kind != SEMICOLON) {
@@ -137,6 +138,17 @@ final class CodeParser {
       }
     } catch (TokenMgrException e) {
       // The parser fails at the same character, and reports it.
+    } catch (AssertionError e) {
+      // Drools' lexer throws this error for the keywords that it does not support.
+      String word = input.getImage();
+      throw new Mistake(
+          source.line(offset) + input.getBeginLine() - 1,
+          "the keyword '%s' cannot be used here; %s",
+          word,
+          word.matches("enum|record")
+              ? "define a type outside the rule with 'declare' or 'declare enum', or choose another"
+                  + " name"
+              : "remove it, or choose another name");
     }
   }
 

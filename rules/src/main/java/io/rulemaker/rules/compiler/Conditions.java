@@ -33,12 +33,12 @@ final class Conditions {
   }
 
   /**
-   * Replaces a pattern of a rule by the conjunction of other conditions.
+   * Replaces a pattern or a group of a rule by the conjunction of other conditions.
    *
    * @throws Rejection if the pattern is the source of a {@code collect}, which takes only one
    */
   @SuppressWarnings("unchecked")
-  static void replace(RuleDescr rule, PatternDescr pattern, List<BaseDescr> conditions)
+  static void replace(RuleDescr rule, BaseDescr pattern, List<BaseDescr> conditions)
       throws Rejection {
     List<BaseDescr> enclosing = enclosing(rule, pattern);
     BaseDescr parent = enclosing.get(enclosing.size() - 1);

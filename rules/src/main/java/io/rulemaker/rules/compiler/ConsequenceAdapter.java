@@ -4,6 +4,7 @@ import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.NodeList;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.expr.BinaryExpr;
+import com.github.javaparser.ast.expr.CastExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.FieldAccessExpr;
 import com.github.javaparser.ast.expr.LongLiteralExpr;
@@ -42,6 +43,7 @@ record ConsequenceAdapter(Set<String> declaredTypes) {
   void adapt(BlockStmt block, List<Parameter> parameters) {
     innermostFirst(block, FieldAccessExpr.class).forEach(field -> readField(field, parameters));
     innermostFirst(block, BinaryExpr.class).forEach(ConsequenceAdapter::compareByValue);
+    innermostFirst(block, CastExpr.class).forEach(cast -> unbox(cast, parameters));
     for (ObjectCreationExpr creation : innermostFirst(block, ObjectCreationExpr.class)) {
       vocabulary(creation.getType().toString())
           .ifPresent(type -> convertIntegers(creation.getArguments(), type.getConstructors()));
@@ -75,6 +77,18 @@ record ConsequenceAdapter(Set<String> declaredTypes) {
             .anyMatch(parameter -> vocabulary(parameter.getTypeAsString()).isPresent());
     if (ofFact) {
       field.replace(new MethodCallExpr(field.getScope(), field.getNameAsString()));
+    }
+  }
+
+  /** Lets {@code (int) $average} convert a boxed number, as the result of an accumulate is. */
+  private static void unbox(CastExpr cast, List<Parameter> parameters) {
+    String operand = cast.getExpression().toString().replaceAll("[()]", "");
+    if (cast.getTypeAsString().matches("int|long|float|double")
+        && parameters.stream()
+            .filter(parameter -> parameter.getNameAsString().equals(operand))
+            .map(parameter -> Vocabulary.simpleName(parameter.getTypeAsString()))
+            .anyMatch(type -> type.matches("Number|Double|Long|Integer"))) {
+      cast.replace(new MethodCallExpr(new NameExpr(operand), cast.getTypeAsString() + "Value"));
     }
   }
 

@@ -84,6 +84,7 @@ final class DrlAdapter {
     Conditions.find(parsed.descriptor(), PatternDescr.class).forEach(DrlAdapter::requireResults);
     Conditions.find(parsed.descriptor(), ForallDescr.class).forEach(DrlAdapter::holdIfEmpty);
     for (RuleDescr rule : parsed.descriptor().getRules()) {
+      AccumulateGroups.adapt(rule);
       adapter.separateResultConstraints(rule);
     }
     QueryAdapter.adapt(parsed);

@@ -65,6 +65,8 @@ public final class DroolsCompiler implements PolicyCompiler {
       return PolicyArtifact.rejected(rejection.problems());
     } catch (StackOverflowError e) {
       return PolicyArtifact.rejected(1, "the policy is nested too deeply; split its expressions");
+    } catch (RuntimeException | AssertionError e) {
+      return PolicyArtifact.rejected(List.of(Rejection.quoting(1, e.toString())));
     }
   }
 

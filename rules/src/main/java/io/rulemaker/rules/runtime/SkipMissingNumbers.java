@@ -87,7 +87,7 @@ public abstract class SkipMissingNumbers implements AccumulateFunction<Serializa
 
   @Override
   public Object getResult(Serializable context) throws Exception {
-    return function.getResult(context);
+    return function.getResult(context) instanceof Number result ? result.doubleValue() : null;
   }
 
   @Override
@@ -97,7 +97,7 @@ public abstract class SkipMissingNumbers implements AccumulateFunction<Serializa
 
   @Override
   public Class<?> getResultType() {
-    return function.getResultType();
+    return Double.class; // Java has no arithmetic on Number, the type of min and max in Drools.
   }
 
   @Override

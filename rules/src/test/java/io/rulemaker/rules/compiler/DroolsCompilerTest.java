@@ -53,6 +53,21 @@ class DroolsCompilerTest {
     examplePolicyDrawsExpectedConclusions(example);
   }
 
+  /** Stock Drools silently counts the nodes that match both alternatives. */
+  @Test
+  void alternativesInAccumulateAreRejectedWithTheirLine() {
+    String policy =
+        Examples.policy(
+            """
+            rule "r" when accumulate( ClusterNode( $n : name )
+              and ( NodeLost( node == $n ) or Running( node == $n ) ); $k : count() )
+            then ban( "n1", "" + $k ); end""");
+
+    String error = assertThrows(PolicyException.class, () -> result(policy)).getMessage();
+
+    assertTrue(error.startsWith("1.drl:3: Drools cannot evaluate 'or' inside accumulate;"), error);
+  }
+
   static List<Example> nestedQueries() throws IOException {
     return Examples.read("nested-queries.txt");
   }
