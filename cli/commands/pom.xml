@@ -58,6 +58,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.lsp4j</groupId>
+      <artifactId>org.eclipse.lsp4j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -99,6 +103,14 @@
         <targetPath>io/rulemaker/cli/project</targetPath>
         <includes>
           <include>*.schema.json</include>
+        </includes>
+      </resource>
+      <!-- The documentation that 'policy lsp' shows. -->
+      <resource>
+        <directory>../../docs/reference</directory>
+        <targetPath>io/rulemaker/cli/lsp</targetPath>
+        <includes>
+          <include>vocabulary.md</include>
         </includes>
       </resource>
     </resources>

@@ -14,7 +14,10 @@ import io.rulemaker.cli.console.NewFiles;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.ClusterFile;
+import io.rulemaker.cli.lsp.PolicyLanguageServer;
 import io.rulemaker.common.BundledFiles;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -42,6 +45,11 @@ import picocli.CommandLine.Parameters;
     subcommands = PolicyTestCommand.class,
     description = "Check, test and load custom policies (.drl), or show built-in rules.")
 final class PolicyCommand {
+  private final Console console;
+
+  PolicyCommand(Console console) {
+    this.console = console;
+  }
 
   @Command(
       name = "check",
@@ -83,6 +91,30 @@ final class PolicyCommand {
     int rules = policies.user().orElseThrow().size();
     output.show(
         Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
+  }
+
+  @Command(
+      name = "lsp",
+      description =
+          "Run a language server for policies on standard input and output. An editor starts it to"
+              + " get diagnostics, quick fixes, completion and documentation.",
+      exitCodeList = {
+        "0:the editor requested a shutdown",
+        "1:the session ended without a shutdown"
+      })
+  int lsp(
+      @Option(
+              names = "--stdio",
+              description =
+                  "Use standard input and output (default). Some editors pass this option.")
+          boolean stdio) {
+    // As with --watch, the results of a reused process must not reach the disk cache.
+    try (ConfinedPolicyCompiler compiler = ConfinedPolicyCompiler.reusingProcess(console::warn)) {
+      compiler.startEarly();
+      return PolicyLanguageServer.serve(System.in, System.out, compiler)
+          ? ExitCodes.OK
+          : ExitCodes.PROBLEM_FOUND;
+    }
   }
 
   @Command(

@@ -24,7 +24,7 @@ class OutputOptionTest {
   private static final Map<String, List<String>> EXCEPTIONS =
       Map.of(
           "runs a service until it is stopped",
-          List.of("node run", "witness run"),
+          List.of("node run", "policy lsp", "witness run"),
           "prints a shell script",
           List.of("completion"),
           "runs during installation and prints nothing",

@@ -1,0 +1,2 @@
+/** The language server for policies, which presents the checker and the vocabulary to editors. */
+package io.rulemaker.cli.lsp;
