@@ -128,7 +128,10 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     }
     if (!comparison.isRelational()) {
       rule.refer(type.meaning(), right);
-    } else if (type.is(Kind.TEXT) && other.is(Kind.TEXT) && type.meaning() == null) {
+    } else if (type.is(Kind.TEXT)
+        && other.is(Kind.TEXT)
+        && type.meaning() == null
+        && other.meaning() == null) {
       warnAboutTextOrder(right);
     }
   }
