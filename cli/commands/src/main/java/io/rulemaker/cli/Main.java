@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -111,12 +112,15 @@ public final class Main {
    */
   private static int execute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
-    if (List.of(args).equals(List.of("--version"))) {
+    if (args.length == 1 && args[0].matches("(--)?version")) {
       console.line(Version.text()); // Initializing picocli would triple the time.
       return ExitCodes.OK;
     }
     boolean onFile = args.length > 1 && args[0].equals("-f");
     String[] words = onFile ? Arrays.copyOfRange(args, 2, args.length) : args;
+    if (words.length > 0 && words[0].equals("help")) {
+      words = Stream.concat(Stream.of(words).skip(1), Stream.of("--help")).toArray(String[]::new);
+    }
     LiveConnector source = onFile ? LiveConnector.onFile(Path.of(args[1])) : live;
     CommandLine commandLine = commandLine(words, console, source, extraCommands);
     return commandLine.execute(CommandRegistry.withDefaultSubcommand(commandLine, words));

@@ -74,7 +74,7 @@ final class RuleTrace {
   static List<String> facts(Element cib, PolicySet policies, long nowSeconds, String word) {
     return UserFacts.all(new Scheduler(policies).observe(new ClusterSnapshot(cib, nowSeconds)))
         .stream()
-        .map(Object::toString)
+        .map(SchedulerQueries::describe)
         .filter(fact -> word == null || fact.contains(word))
         .sorted()
         .toList();

@@ -397,7 +397,7 @@ class ChangedRulesTest {
     assertTrue(
         built.startsWith(
             "place/location.drl\n  a location constraint with no role, Started or Unpromoted"
-                + " applies to all roles\n    LocationScore[resource=web, scores={n2=100}"),
+                + " applies to all roles\n    LocationScore( resource=web, node=n2, score=100"),
         built);
     Path mine = directory.resolve("mine.drl");
     String text = BuiltInTexts.all().get(location.file());

@@ -83,6 +83,9 @@ class CommandOverviewTest {
           policy undo                | did you mean 'rulemaker configure undo'?
           attribute a=b              | did you mean 'rulemaker node attribute'?
           incident lsit              | 'rulemaker incident lsit': expected one of export, list, show
+          resource create vip        | use 'rulemaker configure primitive ID AGENT'
+          resource show vip          | use 'rulemaker configure show ID'
+          node drain n1              | use 'rulemaker node standby NODE'
           ticket show                | expected one of activate, grant, list, revoke, standby
           """)
   void suggestsAlternativesToUnknownCommand(String command, String message) {
@@ -90,6 +93,17 @@ class CommandOverviewTest {
 
     assertEquals(ExitCodes.USAGE, Main.run(command.split(" "), console(out)));
     assertTrue(out.toString().contains(message), out::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"help, --help", "help node standby, node standby --help", "version, --version"})
+  void helpAndVersionAlsoWorkAsCommands(String command, String equivalent) {
+    StringWriter out = new StringWriter();
+    StringWriter expected = new StringWriter();
+    Main.run(equivalent.split(" "), console(expected));
+
+    assertEquals(ExitCodes.OK, Main.run(command.split(" "), console(out)));
+    assertEquals(expected.toString(), out.toString());
   }
 
   private static void assertDescribed(CommandLine.Model.CommandSpec command) {

@@ -133,7 +133,7 @@ class PolicyTraceTest {
               for $node=n2
         """;
     assertTrue(trace.contains(expected), trace);
-    assertTrue(trace.contains("  avoid lag\n    NodeBan[resource=db, node=n2"), trace);
+    assertTrue(trace.contains("  avoid lag\n    NodeBan( resource=db, node=n2"), trace);
   }
 
   @Test
@@ -168,7 +168,7 @@ class PolicyTraceTest {
     JsonNode trace = new ObjectMapper().readTree(trace("--json"));
     String file = directory.resolve("site.drl").toString();
     String ban = trace.path("conclusions").path(file).at("/avoid lag/0").asText();
-    assertTrue(ban.startsWith("NodeBan[resource=db, node=n2"), trace::toString);
+    assertTrue(ban.startsWith("NodeBan( resource=db, node=n2"), trace::toString);
     String reason = trace.path("unmet").path(file).at("/rack c/0").asText();
     assertTrue(reason.startsWith("not met, line 20"), trace::toString);
   }
@@ -226,11 +226,17 @@ class PolicyTraceTest {
   }
 
   @Test
+  void unmetConstraintOfAccumulateIsShownWithItsResults() throws IOException {
+    String trace = traceOf(POLICY.replace("$sum < 3", "$sum > 3"));
+    assertTrue(trace.contains("$sum > 3 )\n      for $node=n1 $sum=0\n"), trace);
+  }
+
+  @Test
   void factsOptionListsFactsEvenIfNoRuleMatchesThem() throws IOException {
     String facts = trace("--facts", "n1");
-    assertTrue(facts.contains("NodeAttribute[node=n1, name=rack, value=a]\n"), facts);
+    assertTrue(facts.contains("NodeAttribute( node=n1, name=rack, value=a )\n"), facts);
     assertFalse(facts.contains("value=b"), facts);
-    assertTrue(trace("--facts").contains("ClusterOption[name=stonith-enabled, value=false]"));
+    assertTrue(trace("--facts").contains("ClusterOption( name=stonith-enabled, value=false )"));
   }
 
   private String traceScenario(int exitCode, String... arguments) throws IOException {
@@ -261,7 +267,7 @@ class PolicyTraceTest {
 
   @Test
   void tracesAScenarioWithTheEventsAndTimeOfAStep() throws IOException {
-    String fired = "  rack c\n    NodeBan[resource=db, node=n2";
+    String fired = "  rack c\n    NodeBan( resource=db, node=n2";
     String lost = traceScenario(0, "--step", "2", "n2");
     assertTrue(lost.contains("not met, line 18: not NodeLost"), lost);
     String last = traceScenario(0, "n2");
@@ -270,8 +276,8 @@ class PolicyTraceTest {
 
   @Test
   void tracesTheInputOfOneDecisionOfAScenario() throws IOException {
-    assertEquals("", traceScenario(0, "--facts", "--decision", "1", "Running["));
-    assertTrue(traceScenario(0, "--facts", "--decision", "2", "Running[").contains("resource=db"));
+    assertEquals("", traceScenario(0, "--facts", "--decision", "1", "Running("));
+    assertTrue(traceScenario(0, "--facts", "--decision", "2", "Running(").contains("resource=db"));
   }
 
   @Test

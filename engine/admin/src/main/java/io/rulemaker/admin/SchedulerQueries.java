@@ -41,9 +41,10 @@ import java.util.regex.Pattern;
 
 /** Queries that run the scheduler on the current cluster state. Available to viewers. */
 public final class SchedulerQueries {
-  /** Matches a field of a conclusion that is not set, such as the position of a policy's score. */
+  /** Matches a field of a conclusion that is not set, or that does not restrict a score. */
   private static final Pattern UNSET_FIELD =
-      Pattern.compile(", \\w+=(null|" + LocationScore.NO_POSITION + ")(?=[,\\]])");
+      Pattern.compile(
+          ", (\\w+=(null|" + LocationScore.NO_POSITION + ")|role=ANY|probes=ALWAYS)(?=[,\\]])");
 
   private final LiveConnection connection;
   private final Caller caller;
@@ -151,9 +152,13 @@ public final class SchedulerQueries {
     return user.sources().stream().map(source -> policy(source, facts, withText)).toList();
   }
 
-  /** Formats a conclusion without the fields that are not set. */
+  /** Formats a fact or conclusion like a pattern, without the fields that are not set. */
   public static String describe(Object fact) {
-    return UNSET_FIELD.matcher(fact.toString()).replaceAll("");
+    return UNSET_FIELD
+        .matcher(fact.toString())
+        .replaceAll("")
+        .replaceFirst(", scores=\\{([^,=]+)=(-?\\d+)}", ", node=$1, score=$2")
+        .replaceFirst("(?s)^(\\w+)\\[(.*)]$", "$1( $2 )");
   }
 
   private static Policy policy(

@@ -110,6 +110,8 @@ public final class ConditionProbes {
           && IntStream.range(close + 1, end)
               .noneMatch(at -> is(at, "from") || is(at, "or") || is(at, "||"))) {
         addConstraints(start, open, close);
+      } else if (end == close + 1 && source.token(start).text().matches("acc|accumulate")) {
+        addResults(start, open, close);
       }
       addProbe(start, end, "");
       return is(end, ";") ? end + 1 : end;
@@ -131,6 +133,18 @@ public final class ConditionProbes {
             constrained = false;
           }
           from = at + 1;
+        }
+      }
+    }
+
+    /** Binds the results of an {@code accumulate}, and probes it without its constraints. */
+    private void addResults(int start, int open, int close) {
+      int semicolons = 0;
+      for (int at = open + 1; at < close; at = is(at, "(") ? closing(at) + 1 : at + 1) {
+        if (semicolons == 1 && is(at + 1, ":")) {
+          variables.add(source.token(at).text());
+        } else if (is(at, ";") && ++semicolons == 2) {
+          addProbe(start, at, " )");
         }
       }
     }

@@ -3,6 +3,7 @@ package io.rulemaker.cli.console;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -77,7 +78,7 @@ public final class CommandErrorHandling {
     return ExitCodes.USAGE;
   }
 
-  /** Suggests the commands of that name in other groups, or else lists the valid names. */
+  /** Suggests an equivalent, or the commands of that name in other groups, or lists the names. */
   private static String unknownCommand(CommandSpec group, String word) {
     List<String> elsewhere =
         descendants(group.root())
@@ -85,6 +86,12 @@ public final class CommandErrorHandling {
             .map(each -> "'" + each.qualifiedName() + "'")
             .toList();
     String problem = "Unknown command '" + group.qualifiedName() + " " + word + "': ";
+    String typed = (group.qualifiedName() + " " + word).split(" ", 2)[1] + " | ";
+    for (String row : BundledFiles.rows(CommandErrorHandling.class, "equivalents.txt")) {
+      if (row.startsWith(typed)) {
+        return problem + row.substring(typed.length());
+      }
+    }
     if (!elsewhere.isEmpty() && elsewhere.size() <= MAX_SUGGESTIONS) {
       return problem + "did you mean " + String.join(" or ", elsewhere) + "?";
     }
