@@ -107,7 +107,7 @@ public final class SchedulerQueries {
         obstacles,
         Relation.of(cluster, resource),
         Suggestion.find(cluster, resource, null).lines(),
-        PlacementOptions.of(cib, explainer, resource));
+        PlacementOptions.of(cib, explainer, resource, placement));
   }
 
   /** Returns the latest analysis of which failures the cluster would survive. */

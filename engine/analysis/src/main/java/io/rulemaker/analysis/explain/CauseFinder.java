@@ -133,6 +133,18 @@ final class CauseFinder {
     return cause(resource, resource.id, "Stay", List.of(), whyChosen(resource, null));
   }
 
+  /** Returns why the promoted role of a running clone is on its nodes, or on none. */
+  Cause ofPromotedRole(String subject, Clone clone) {
+    List<Factor> target =
+        clone.instances.stream()
+            .filter(instance -> outcome.of(instance).containsValue(Role.PROMOTED))
+            .flatMap(instance -> promotions.whyPromoted(instance).stream())
+            .toList();
+    return target.isEmpty()
+        ? cause(clone, subject, Cause.DOWN, obstacles.whyPromotedNowhere(clone), List.of())
+        : cause(clone, subject, "Promote", List.of(), target);
+  }
+
   /** Returns why no instance of a service runs, or is promoted; empty if one does. */
   Optional<Cause> ofOutage(String service, List<Resource> instances, boolean promoted) {
     if (instances.isEmpty() || instances.stream().anyMatch(this::runs) != promoted) {

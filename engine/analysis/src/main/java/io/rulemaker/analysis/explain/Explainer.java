@@ -3,6 +3,7 @@ package io.rulemaker.analysis.explain;
 import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.controller.report.Cause;
@@ -15,6 +16,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Holder;
@@ -23,6 +25,7 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.Instances;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.OutOfService;
 import io.rulemaker.scheduler.summary.TransitionSummary;
@@ -30,11 +33,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Explains a decision, using the decision itself and its recorded placement reasons. */
 public final class Explainer {
+  private static final Comparator<NodeExplanation> BEST_NODE_FIRST =
+      Comparator.comparing(NodeExplanation::chosen, Comparator.reverseOrder())
+          .thenComparing(NodeExplanation::score, Comparator.reverseOrder());
+
   private final Cluster cluster;
   private final PlacementReasons recording;
   private final Decision decision;
@@ -157,6 +165,8 @@ public final class Explainer {
     List<String> holders = describeHolders(resource);
     Cause cause = cause(placedBy(resource));
     String obstacle = obstacle(resource, choice, asked, cause);
+    ResourceExplanation promoted = promotedRole(resource);
+    String because = promoted == null ? cause.because() : promoted.decision();
     return new ResourceExplanation(
         resource.id,
         resource.config.agent().toString(),
@@ -164,13 +174,68 @@ public final class Explainer {
             ? "in an unknown state"
             : PlacementText.text(resource, PlacementText.now(resource)),
         PlacementText.text(resource, outcome().of(resource)),
-        obstacle.isEmpty() ? cause.because() : obstacle,
+        obstacle.isEmpty() ? because : obstacle,
         cause,
         !obstacle.isEmpty(),
         Stream.concat(holders.stream(), notes(resource, asked).stream()).toList(),
         nodes(placedBy(resource)),
         actions().of(resource),
+        promoted,
         resource.children().stream().map(child -> resource(child, false)).toList());
+  }
+
+  /** Explains the promoted role of a top-level resource; null unless an instance of it runs. */
+  private ResourceExplanation promotedRole(Resource resource) {
+    Clone clone = resource.parent == null ? PlacementOutcomes.promotable(resource) : null;
+    if (clone == null || outcome().of(clone).isEmpty()) {
+      return null;
+    }
+    String subject = resource.id + " (promoted)";
+    Cause cause = causes().ofPromotedRole(subject, clone);
+    String then = primaries(outcome().of(clone));
+    return new ResourceExplanation(
+        subject,
+        "",
+        primaries(PlacementText.now(clone)),
+        then,
+        (cause.down() ? "no instance is promoted: " : "the promoted role is " + then + ": ")
+            + cause.because(),
+        cause,
+        false,
+        List.of(),
+        clone.instances.stream()
+            .filter(instance -> Instances.onlyAssigned(instance) != null)
+            .map(this::promotionScores)
+            .sorted(BEST_NODE_FIRST)
+            .toList(),
+        List.of(),
+        null,
+        List.of());
+  }
+
+  private static String primaries(Map<Node, Role> places) {
+    List<String> names =
+        places.keySet().stream()
+            .filter(node -> places.get(node) == Role.PROMOTED)
+            .map(node -> node.name)
+            .toList();
+    return "on " + (names.isEmpty() ? "no node" : String.join(", ", names));
+  }
+
+  private NodeExplanation promotionScores(Resource instance) {
+    Node node = Instances.onlyAssigned(instance);
+    List<Contribution> scores =
+        ScoreComparison.ofPromotion(recording, instance, null).shares().stream()
+            .filter(share -> share.winner() != 0 && !ScoreSources.isOffset(share.source()))
+            .map(it -> contribution(it.owner(), node, Score.clamp(it.winner()), false, it.source()))
+            .toList();
+    return new NodeExplanation(
+        node.name,
+        scores.stream().map(Contribution::score).reduce(0, Score::add),
+        outcome().of(instance).containsValue(Role.PROMOTED),
+        ConditionExplainer.nodeObstacle(node),
+        scores,
+        List.of());
   }
 
   /** Describes the nodes that block a resource in a running cluster, whatever the decision is. */
@@ -402,9 +467,7 @@ public final class Explainer {
               contributions(resource, node),
               promotionContributions(resource, node)));
     }
-    list.sort(
-        Comparator.comparing(NodeExplanation::chosen, Comparator.reverseOrder())
-            .thenComparing(NodeExplanation::score, Comparator.reverseOrder()));
+    list.sort(BEST_NODE_FIRST);
     return list;
   }
 }

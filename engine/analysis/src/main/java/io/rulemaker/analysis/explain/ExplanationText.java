@@ -49,7 +49,17 @@ public final class ExplanationText {
     }
     e.nodes().forEach(node -> node(node, inner));
     e.actions().forEach(action -> action(action, inner, false));
+    if (e.promoted() != null) {
+      promotedRole(e.promoted(), inner);
+    }
     e.parts().forEach(part -> resource(part, inner, offset));
+  }
+
+  /** Adds the promotion scores. The reason has already been given for the clone. */
+  private void promotedRole(ResourceExplanation role, String indent) {
+    String then = role.then().equals(role.now()) ? "no change" : "will be " + role.then();
+    lines.add(indent + role.resource() + ": now " + role.now() + ", " + then);
+    role.nodes().forEach(node -> node(node, indent + INDENT));
   }
 
   private static long offset(NodeExplanation node) {

@@ -15,6 +15,8 @@ import java.util.List;
  * @param conditions notes on other conditions, for example that the resource is unmanaged or has
  *     failed
  * @param nodes the score of each eligible node, starting with the chosen node
+ * @param promoted the explanation of the promoted role of a clone or bundle, in which the nodes
+ *     have their promotion scores; null for other resources
  * @param parts the explanations of its children; empty for a primitive
  */
 public record ResourceExplanation(
@@ -28,6 +30,7 @@ public record ResourceExplanation(
     List<String> conditions,
     List<NodeExplanation> nodes,
     List<ActionExplanation> actions,
+    ResourceExplanation promoted,
     List<ResourceExplanation> parts) {
 
   /**

@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.ColocationLists;
 import io.rulemaker.scheduler.place.Instances;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ final class ScoreComparison {
   private final Map<List<Object>, Share> shares = new LinkedHashMap<>();
 
   /** What a source gave to a resource on the two nodes. */
-  private record Share(Resource owner, String source, long winner, long loser) {
+  record Share(Resource owner, String source, long winner, long loser) {
     long lead() {
       return winner - loser;
     }
@@ -137,6 +138,10 @@ final class ScoreComparison {
           .of(part, Reason.PromotionChanged.class)
           .forEach(c -> add(instance, c.constraint(), node, c.score()));
     }
+  }
+
+  Collection<Share> shares() {
+    return shares.values();
   }
 
   private void add(Resource owner, String source, Node node, long score) {

@@ -37,6 +37,7 @@ const commands = {
   'property unset': ['/configuration/properties', unset],
   'recipe apply': ['/recipes/apply', one('recipe'), values],
   'resource meta': ['/resources/meta-attributes', resource, values],
+  'resource move --promoted': ['/resources/move', resource, node, () => ({promoted: true})],
   'resource param': ['/resources/parameters', resource, values],
   'resource param --utilization': ['/resources/utilization', resource, values],
 };

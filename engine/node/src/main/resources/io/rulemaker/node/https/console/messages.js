@@ -107,6 +107,7 @@ const messages = {
   'survives unknown': ['Fault tolerance is unknown: {0}', '容错能力未知：{0}', '耐障害性は不明です: {0}'],
   'survives yes': ['Every service survives any single failure, {0}', '任何单点故障后所有服务均可继续（{0}）', 'どの単一障害でも全サービスが継続します（{0}）'],
   survivesAll: ['Every service survives any single failure', '任何单点故障后所有服务均可继续', 'どの単一障害でも全サービスが継続します'],
+  switchOver: ['Switch over to {0}', '切换主节点到 {0}', '{0} へスイッチオーバー'],
   tickets: ['Tickets', '票据', 'チケット'],
   timeline: ['Timeline', '时间线', 'タイムライン'],
   token: ['Token', '令牌', 'トークン'],

@@ -5,18 +5,26 @@ import {t} from './messages.js';
 
 const INFINITY = 1000000;
 
-/** Renders the explanation of a resource and of its members. */
+/** Renders the explanation of a resource, of its promoted role and of its members. */
 export function why(explanation, state) {
+  const {resource, promoted, obstacles, options} = explanation;
   const parts = leaves(explanation);
-  return [suggestion(explanation), ...parts.map((part, index) => {
-    const largest = Math.max(1, ...part.nodes.flatMap(node =>
-      node.contributions.map(each => Math.abs(each.score)).filter(score => score < INFINITY)));
-    return h('section', {class: 'why', 'aria-label': part.resource},
-      parts.length > 1 && h('h2', {}, part.resource),
-      part.nodes.map(node => bar(node, largest, explanation.obstacles[node.node] ?? [],
-        index === 0 && explanation.options.moveTargets.includes(node.node) &&
-          commandButton(state, t('moveTo', node.node), 'resource', 'move', explanation.resource, node.node))));
-  })];
+  const move = (label, targets, ...flags) => node => targets.includes(node) &&
+    commandButton(state, t(label, node), 'resource', 'move', ...flags, resource, node);
+  return [
+    suggestion(explanation),
+    promoted && scores(promoted, true, {}, move('switchOver', options.switchoverTargets, '--promoted')),
+    ...parts.map((part, index) =>
+      scores(part, parts.length > 1 || promoted, obstacles, move('moveTo', index === 0 ? options.moveTargets : []))),
+  ];
+}
+
+function scores({resource, nodes}, titled, obstacles, moveButton) {
+  const largest = Math.max(1, ...nodes.flatMap(node =>
+    node.contributions.map(each => Math.abs(each.score)).filter(score => score < INFINITY)));
+  return h('section', {class: 'why', 'aria-label': resource},
+    titled && h('h2', {}, resource),
+    nodes.map(node => bar(node, largest, obstacles[node.node] ?? [], moveButton(node.node))));
 }
 
 const suggestion = ({suggestion: commands = []}) => commands.length > 0 &&
