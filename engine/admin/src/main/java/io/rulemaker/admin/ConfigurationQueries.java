@@ -67,6 +67,24 @@ public final class ConfigurationQueries {
         NodeState.of(cib, node).attributes(), names, "transient attributes of '" + node + "'");
   }
 
+  /**
+   * Returns the {@code permanent} and {@code transient} attributes and the {@code utilization} of a
+   * node, under those keys and without secrets.
+   */
+  public Map<String, Map<String, String>> nodeValues(String node) {
+    Element cib = cib();
+    Cibs.requireNode(cib, node);
+    // A remote or guest node need not have an entry of its own.
+    boolean listed =
+        cib.child("configuration").childrenOf("nodes", "node").stream()
+            .anyMatch(each -> node.equals(each.get("uname")));
+    Map<String, Map<String, String>> values = new LinkedHashMap<>();
+    values.put("permanent", listed ? redacted(ValueSet.NODE_ATTRIBUTES.read(cib, node)) : Map.of());
+    values.put("transient", redacted(NodeState.of(cib, node).attributes()));
+    values.put("utilization", listed ? ValueSet.NODE_UTILIZATION.read(cib, node) : Map.of());
+    return values;
+  }
+
   /** Returns the named cluster properties, or all of them if the list is empty. */
   public Map<String, String> properties(List<String> names) {
     Map<String, String> all = Cibs.properties(cib());
@@ -96,7 +114,11 @@ public final class ConfigurationQueries {
       String problem = problems.getOrDefault(each.id(), "");
       states.add(
           new IntegrationState(
-              each.id(), each.kind().text(), each.receives(), redacted(each), problem));
+              each.id(),
+              each.kind().text(),
+              each.receives(),
+              redacted(each.parameters()),
+              problem));
     }
     return states;
   }
@@ -121,9 +143,9 @@ public final class ConfigurationQueries {
                     "Integration '%s' not found. See 'rulemaker integration list'.", id));
   }
 
-  private static Map<String, String> redacted(Integration integration) {
+  private static Map<String, String> redacted(Map<String, String> values) {
     Map<String, String> shown = new TreeMap<>();
-    integration.parameters().forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
+    values.forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
     return shown;
   }
 

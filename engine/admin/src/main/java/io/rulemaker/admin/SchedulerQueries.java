@@ -8,6 +8,7 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.analysis.ResilienceAnalysis;
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
@@ -110,7 +111,10 @@ public final class SchedulerQueries {
         PlacementOptions.of(cib, explainer, resource, placement));
   }
 
-  /** Returns the latest analysis of which failures the cluster would survive. */
+  /**
+   * Returns the latest analysis of which failures the cluster would survive. If there is none yet,
+   * computes one, because the leader's own analysis gets no CPU time on a busy host.
+   */
   public ResilienceSummary resilience() {
     Reply.State state = connection.state();
     if (state.findings().withheld()) {
@@ -118,10 +122,15 @@ public final class SchedulerQueries {
           DENIED, "The failure analysis requires read access to the whole CIB.");
     }
     ResilienceSummary summary = Survival.summary(state);
-    if (summary == null) {
-      throw new AdminException(TRY_AGAIN, "The failure analysis is still running.");
+    if (summary != null) {
+      return summary;
     }
-    return summary;
+    if (state.leader() == null) {
+      throw new AdminException(TRY_AGAIN, "The failure analysis requires a leader.");
+    }
+    Element cib = state.cib().copy().set("execution-date", Long.toString(Cibs.nowSeconds()));
+    return analyzer.run(
+        new ResilienceAnalysis(cib, state.policies(), Survival.runtimeFacts(state)));
   }
 
   /** Returns each active custom policy with the current conclusions of its rules. */

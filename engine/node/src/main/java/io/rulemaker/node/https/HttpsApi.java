@@ -67,6 +67,11 @@ record HttpsApi(
         V1 + "/configuration",
         OPERATOR,
         http -> admin(http.user()).configuration().redacted());
+    query(
+        router,
+        V1 + "/nodes/{node}/attributes",
+        OPERATOR,
+        http -> admin(http.user()).configuration().nodeValues(http.pathParameter("node")));
     query(router, V1 + "/recipes", VIEWER, http -> Maps.toMap(Recipe.NAMES, Recipe::read));
     router.get(V1 + "/status", VIEWER, this::status);
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);

@@ -152,19 +152,71 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void waitsForFirstFailureAnalysis() throws Exception {
+  void failuresPageDoesNotWaitForBackgroundAnalysis() throws Exception {
     open("vera", verasToken);
-    browser.value(
-        "window.rejected = 0; window.fetch = (real => async (...args) => {"
-            + " const response = await real(...args); rejected += response.status === 503;"
-            + " return response })(fetch)");
-    browser.click("header nav a", "Failures");
-    browser.await("rejected >= 2");
-    assertFalse(browser.value("document.body.innerText").asText().contains("still running"));
 
-    cluster.playLosses();
+    browser.click("header nav a", "Failures");
+
     browser.await("document.querySelector('.map')");
-    browser.errors.removeIf(error -> error.contains("status of 503"));
+  }
+
+  @Test
+  void explainsPromotedRoleAndSwitchesItOver() throws Exception {
+    String text =
+        """
+        node 1: n1 attributes master-db=5
+        node 2: n2 attributes master-db=5
+        node 3: n3 attributes master-db=5
+        primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted
+        clone db-clone db meta promotable=true
+        location primary-on-n2 db-clone role=Promoted 500: n2
+        location never-on-n3 db-clone role=Promoted -inf: n3
+        property stonith-enabled=false
+        """;
+    cluster.begin(Files.writeString(directory.resolve("db.crm"), text), List.of("n1", "n2", "n3"));
+    open("alice", alicesToken);
+    browser.click(".chip", "db");
+    browser.await("document.querySelector('.why .chosen')?.innerText.includes('primary-on-n2')");
+    assertEquals("Switch over to n1", texts(".why a.button"));
+
+    browser.click(".why a.button", "Switch over to n1");
+    browser.click("dialog button", "Apply");
+
+    browser.await("document.querySelector('.node').innerText.includes('promoted')");
+    assertFalse(node("n2").contains("promoted"), node("n2"));
+  }
+
+  @Test
+  void keepsPolicyDraftWhenPageChanges() throws Exception {
+    open("alice", alicesToken);
+    browser.click("header nav a", "Policies");
+    browser.await("document.querySelector('.rule textarea')");
+    browser.value("document.querySelector('.rule textarea').select()");
+    browser.call("Input.insertText", Map.of("text", "// my draft"));
+
+    browser.click("header nav a", "Cluster");
+    browser.await("document.querySelector('.node')");
+    browser.click("header nav a", "Policies");
+
+    browser.await("document.querySelector('.rule textarea')?.value === '// my draft'");
+  }
+
+  @Test
+  void nodeDialogShowsAttributesAndUndoMessageFitsPhone() throws Exception {
+    browser.setViewport(375, 800, false);
+    try {
+      open("alice", alicesToken);
+      browser.value("location.hash = '#/do/node/attribute/n1/rack=a/password=hunter2'");
+      browser.click("dialog button", "Apply");
+      browser.await("document.querySelector('.toast p')?.offsetWidth > 150");
+
+      browser.click(".node h2 a", "n1");
+
+      browser.await("/rack\\s+a/.test(document.querySelector('dl.permanent')?.innerText)");
+      assertFalse(texts("dialog").contains("hunter2"), texts("dialog"));
+    } finally {
+      browser.setViewport(1280, 800, false);
+    }
   }
 
   @Test
@@ -437,14 +489,14 @@ class ConsoleTest extends HttpsTest {
   @Test
   void pagesFitPhoneWidth() throws Exception {
     cluster.playLosses();
-    browser.setViewport(390, 800, false);
+    browser.setViewport(375, 800, false);
     try {
       open("alice", alicesToken);
       for (String page : List.of("", "failures", "incidents", "timeline", "policies", "recipes")) {
         browser.value("location.hash = '#/" + page + "'");
         browser.await("!/Simulating|Loading/.test(document.body.innerText)");
         int width = browser.value("document.documentElement.scrollWidth").asInt();
-        assertTrue(width <= 390, "page '" + page + "' is " + width + " px wide");
+        assertTrue(width <= 375, "page '" + page + "' is " + width + " px wide");
       }
     } finally {
       browser.setViewport(1280, 800, false);

@@ -23,6 +23,7 @@ const state = {
   route: [''], // the route of the page, which a dialog may cover
   policies: [], // the files for a `policy load` command
   values: [], // recipe arguments, which may be secret and must stay out of the URL
+  draft: null, // the policy in the editor, which outlasts a change of page: {name, text}
   done: null, // the last change: {text, undo}
 };
 

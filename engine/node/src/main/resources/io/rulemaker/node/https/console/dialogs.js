@@ -10,7 +10,7 @@ import {t} from './messages.js';
 /** How each dialog is rendered and which data it loads, by the first segment of the route. */
 const kinds = {
   resource: {draw: resourceDialog, load: ([id]) => get(`/resources/${encodeURIComponent(id)}/explanation`)},
-  node: {draw: nodeDialog, load: (names, {status}) => status.survival && get('/resilience')},
+  node: {draw: nodeDialog, load: loadNode},
   ticket: {draw: ticketDialog},
   failure: {draw: failureDialog},
   do: {draw: commandDialog, load: (command, state) => run(command, state, true)},
@@ -135,14 +135,30 @@ function relations(all) {
   ]));
 }
 
-function nodeDialog([name], state, report) {
+async function loadNode([name], {status, user}) {
+  const [report, values] = await Promise.all([
+    status.survival && get('/resilience'),
+    user.role === 'operator' && get(`/nodes/${encodeURIComponent(name)}/attributes`),
+  ]);
+  return {report, values};
+}
+
+/** Lists the permanent and transient attributes and the utilization of a node. */
+const attributes = values => Object.entries(values).map(([kind, pairs]) => Object.keys(pairs).length > 0 && [
+  h('h2', {}, t(kind)),
+  h('dl', {class: kind}, Object.entries(pairs).map(([name, value]) => [h('dt', {}, name), h('dd', {}, value)])),
+]);
+
+function nodeDialog([name], state, data) {
   const {status} = state;
+  const {report, values} = data ?? {};
   const node = status.nodes.find(each => each.name === name);
   const forecast = report?.forecasts.find(each => each.failure === `node ${name} loses power`);
   return [
     h('h1', {}, name, h('small', {}, node?.state.toLowerCase())),
     node && nodeActions(node, forecast, state),
     node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, state)],
+    values && attributes(values),
     node && canChange(state) && valueForm('node', name, ['attribute', 'attribute --utilization']),
   ];
 }

@@ -34,7 +34,7 @@ export class Failures extends Component {
   render({state}) {
     const {report, filter, failed} = state;
     if (!report) {
-      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || [t('simulating'), ' ', t('needsIdleCpu')]);
+      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || t('simulating'));
     }
     const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
       .filter(name => name.toLowerCase().includes(filter.toLowerCase()));

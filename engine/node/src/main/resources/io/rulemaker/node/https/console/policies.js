@@ -16,8 +16,6 @@ end
 `;
 
 export class Policies extends Component {
-  state = {text: EXAMPLE, name: 'site.drl'};
-
   componentDidMount() {
     this.load();
   }
@@ -49,10 +47,16 @@ export class Policies extends Component {
   }
 
   files() {
-    return [{name: this.state.name, text: this.state.text}];
+    return [this.props.state.draft ?? {name: 'site.drl', text: EXAMPLE}];
   }
 
-  render({state, update}, {policies, error, text, name, difference}) {
+  edit(change) {
+    this.props.update({draft: {...this.files()[0], ...change}});
+    this.setState({difference: null});
+  }
+
+  render({state, update}, {policies, error, difference}) {
+    const [{name, text}] = this.files();
     return [
       error && h('p', {class: 'problem bad'}, error),
       policies?.length === 0 && h('p', {class: 'facts'}, t('builtInOnly')),
@@ -60,7 +64,7 @@ export class Policies extends Component {
         h('h2', {}, policy.name),
         // A local policy, which is named by its path, can be changed only on its host.
         state.user.role === 'operator' && !policy.name.includes('/') && h('nav', {},
-          h('button', {class: 'button', onClick: () => this.setState({text: policy.text, name: policy.name})}, t('edit')),
+          h('button', {class: 'button', onClick: () => this.edit({text: policy.text, name: policy.name})}, t('edit')),
           commandButton(state, t('remove'), 'policy', 'remove', policy.name)),
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
           rule.conclusions.length === 0 ? h('small', {}, ' ' + t('noConclusions'))
@@ -71,11 +75,11 @@ export class Policies extends Component {
         h('h2', {}, t('tryRule')),
         h('input', {
           value: name, required: true, pattern: '[A-Za-z0-9][\\w.\\-]*\\.drl', 'aria-label': t('fileName'),
-          onInput: event => this.setState({name: event.target.value}),
+          onInput: event => this.edit({name: event.target.value}),
         }),
         h('textarea', {
           rows: 14, spellcheck: false, 'aria-label': t('tryRule'), value: text,
-          onInput: event => this.setState({text: event.target.value, difference: null}),
+          onInput: event => this.edit({text: event.target.value}),
         }),
         difference && h('pre', {class: difference.error ? 'problem bad' : ''},
           difference.pending ? t('simulating') : difference.error ?? comparisonText(difference)),
