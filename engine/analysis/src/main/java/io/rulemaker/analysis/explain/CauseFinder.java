@@ -140,9 +140,10 @@ final class CauseFinder {
             .filter(instance -> outcome.of(instance).containsValue(Role.PROMOTED))
             .flatMap(instance -> promotions.whyPromoted(instance).stream())
             .toList();
+    Primitive instance = clone.primitives().get(0);
     return target.isEmpty()
-        ? cause(clone, subject, Cause.DOWN, obstacles.whyPromotedNowhere(clone), List.of())
-        : cause(clone, subject, "Promote", List.of(), target);
+        ? cause(instance, subject, Cause.DOWN, obstacles.whyPromotedNowhere(clone), List.of())
+        : cause(instance, subject, "Promote", List.of(), target);
   }
 
   /** Returns why no instance of a service runs, or is promoted; empty if one does. */
