@@ -29,7 +29,7 @@ final class CauseFinder {
   private final Cluster cluster;
   private final PlacementReasons recording;
   private final TransitionOutcome outcome;
-  private final ObstacleFinder obstacles;
+  private final RootCauseFinder obstacles;
   private final PromotionExplainer promotions;
   private final ResponsibleRules rules;
   private final LastKnownLocations history;
@@ -39,7 +39,7 @@ final class CauseFinder {
     this.cluster = cluster;
     this.recording = recording;
     this.outcome = outcome;
-    this.obstacles = new ObstacleFinder(cluster, recording, outcome, /* rootsOnly= */ true);
+    this.obstacles = new RootCauseFinder(cluster, recording, outcome);
     this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ true);
     this.rules = new ResponsibleRules(cluster, outcome);
     this.history = new LastKnownLocations(cluster);

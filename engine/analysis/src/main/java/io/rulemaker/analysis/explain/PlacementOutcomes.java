@@ -32,7 +32,7 @@ final class PlacementOutcomes {
     this.restarts = new RestartExplainer(outcome);
     this.dependencies = new DependencyExplainer(cluster, outcome);
     this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ false);
-    this.obstacles = new ObstacleFinder(cluster, recording, outcome, /* rootsOnly= */ false);
+    this.obstacles = new ObstacleChainFinder(cluster, recording, outcome);
   }
 
   Standing of(Resource resource, Node node) {

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Explains why an instance of a promotable clone is promoted or not.
  *
- * @param rootsOnly see {@link ObstacleFinder}
+ * @param rootsOnly whether to word the reasons for a {@link RootCauseFinder}
  */
 record PromotionExplainer(
     Cluster cluster, PlacementReasons recording, TransitionOutcome outcome, boolean rootsOnly) {
