@@ -129,8 +129,8 @@ class PolicyTraceTest {
         """
           rack c
             not met, line 20: NodeAttribute( node == $node, name == "rack", value == "c" )
-              for $node=n1
-              for $node=n2
+              for $node=n1 $sum=0
+              for $node=n2 $sum=0
         """;
     assertTrue(trace.contains(expected), trace);
     assertTrue(trace.contains("  avoid lag\n    NodeBan( resource=db, node=n2"), trace);
@@ -159,7 +159,7 @@ class PolicyTraceTest {
   void omitsFieldsThatAreNotSet() throws IOException {
     String trace =
         traceOf(POLICY.replace("NodeBan( $id, $node, ", "LocationScore( $id, $node, -5, "));
-    assertTrue(trace.contains("source=lag]"), trace);
+    assertTrue(trace.contains("source=lag )"), trace);
     assertFalse(trace.contains("=null") || trace.contains("2147483647"), trace);
   }
 

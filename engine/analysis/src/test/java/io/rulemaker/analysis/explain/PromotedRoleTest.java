@@ -54,7 +54,8 @@ class PromotedRoleTest {
   @Test
   void summaryGivesTheReasonIfNoInstanceIsPromoted() throws Exception {
     ResourceExplanation clone =
-        explain("location never db-clone role=Promoted rule -inf: defined #uname");
+        explain(
+            "location never db-clone role=Promoted -inf: n1\nlocation nor db-clone role=Promoted -inf: n2");
 
     assertTrue(clone.promoted().cause().down());
     assertTrue(clone.decision().matches("no instance is promoted: .*never.*"), clone.decision());
