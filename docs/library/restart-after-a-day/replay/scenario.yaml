@@ -12,7 +12,8 @@ cluster: |
   clone cache-clone cache
 policies: [../restart-after-a-day.drl]
 steps:
-  - wait: 1435m
+  - step: almost a day passes
+    clock-step: {node: [n1, n2, n3], forward: 1435m}
     expect: {nothing-moved: true}
   - wait: 10m
     expect: {order: [stop mail, start mail], not-done: [stop shop-app]}
