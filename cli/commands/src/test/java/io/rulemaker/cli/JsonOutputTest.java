@@ -38,7 +38,7 @@ class JsonOutputTest {
 
   /** The commands that need a host, a terminal, installed agents or a network. */
   private static final String NEEDS_MORE =
-      "node (run|output)|configure edit|fence check|integration test" + "|policy (test|trace)";
+      "node (run|output)|configure edit|fence check|integration test" + "|policy (lsp|test|trace)";
 
   /** The arguments of the commands that require some, by a pattern of their names. */
   private static final String ARGUMENTS =
