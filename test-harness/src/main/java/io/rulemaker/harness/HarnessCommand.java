@@ -3,6 +3,7 @@ package io.rulemaker.harness;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.harness.lab.DebianRoot;
 import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.LabRequirements;
 import io.rulemaker.harness.lab.cluster.PacemakerStack;
@@ -94,5 +95,16 @@ abstract class HarnessCommand {
         packages == null
             ? Path.of(launcher()).resolveSibling(GuestImage.DEFAULT_PACKAGES)
             : packages);
+  }
+
+  /** Returns the root directory for hosts of a Debian release, and builds it if necessary. */
+  final Path debianRoot(int release) throws CommandFailure {
+    if (!DebianRoot.supports(release)) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Invalid Debian release '" + release + "': expected 12 or 13.");
+    }
+    failIfPresent(DebianRoot.unmetRequirement());
+    print("Preparing Debian " + release + "; the first build takes a few minutes.");
+    return DebianRoot.build(release);
   }
 }

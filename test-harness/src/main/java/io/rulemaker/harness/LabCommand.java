@@ -111,10 +111,20 @@ final class LabCommand extends LabFaultCommands {
                   "With --kernel uml: install the .deb files in this directory (default: "
                       + GuestImage.DEFAULT_PACKAGES
                       + ").")
-          Path packages)
+          Path packages,
+      @Option(
+              names = "--debian",
+              paramLabel = "12|13",
+              description =
+                  "Run this Debian release on the hosts, with its Pacemaker, pcs, crmsh and agents."
+                      + " By default, the hosts see the files of this machine.")
+          Integer debian)
       throws CommandFailure {
     requireLab(false);
     LabPlan plan = plan(hosts, executors, disk, links);
+    if (debian != null && kernel.equals("uml")) {
+      throw new CommandFailure(ExitCodes.USAGE, "--debian requires --kernel shared.");
+    }
     if (kernel.equals("uml")) {
       plan = plan.withGuests(guestImage(packages));
     } else if (!kernel.equals("shared")) {
@@ -122,6 +132,8 @@ final class LabCommand extends LabFaultCommands {
           ExitCodes.USAGE, "Invalid kernel '" + kernel + "': expected shared or uml.");
     } else if (packages != null) {
       throw new CommandFailure(ExitCodes.USAGE, "--packages requires --kernel uml.");
+    } else if (debian != null) {
+      plan = plan.withRoot(debianRoot(debian));
     }
     Lab.removeAbandoned().forEach(name -> console.error("removed abandoned lab " + name));
     if (bare) {
@@ -215,7 +227,7 @@ final class LabCommand extends LabFaultCommands {
             "invalid number of executors '" + executors + "': expected 0 or more");
       }
       hosts.addAll(LabPlan.executors(executors, hosts));
-      return new LabPlan(labName, hosts, disk, List.of(launcher()), 0, links, null);
+      return new LabPlan(labName, hosts, disk, List.of(launcher()), 0, links, null, null);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
     }

@@ -45,26 +45,31 @@ public final class GuestImage {
    * @throws LabException if there are no packages, or the build fails
    */
   public static Path build(Path packages) throws LabException {
+    return runBuildScript("guest/build-image", "the guest image", debs(packages));
+  }
+
+  /** Runs a script with the cache directory and the arguments, and returns the path it prints. */
+  static Path runBuildScript(String name, String product, List<String> arguments)
+      throws LabException {
     try {
-      List<String> debs = debs(packages);
       Path script = Files.createTempFile("build-image", "");
       try {
-        Files.writeString(script, ImageScripts.read(GuestImage.class, "guest/build-image"));
+        Files.writeString(script, ImageScripts.read(GuestImage.class, name));
         List<String> command =
             new ArrayList<>(List.of("bash", script + "", ImageScripts.CACHE + ""));
-        command.addAll(debs);
+        command.addAll(arguments);
         LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, TIMEOUT);
         if (!outcome.succeeded()) {
           List<String> lines = outcome.errors().lines().toList();
           List<String> last = lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size());
-          throw new LabException("cannot build the guest image:\n" + String.join("\n", last));
+          throw new LabException("cannot build " + product + ":\n" + String.join("\n", last));
         }
         return Path.of(outcome.output().strip());
       } finally {
         Files.delete(script);
       }
     } catch (IOException e) {
-      throw new LabException("cannot build the guest image: " + e.getMessage(), e);
+      throw new LabException("cannot build " + product + ": " + e.getMessage(), e);
     }
   }
 

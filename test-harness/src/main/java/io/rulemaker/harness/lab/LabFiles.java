@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +45,10 @@ public final class LabFiles {
         directory.resolve("rulemaker"), "#!/bin/sh\nexec " + quote(plan.program()) + " \"$@\"\n");
     Files.writeString(directory.resolve("lab.env"), environment(plan));
     Files.writeString(directory.resolve("hosts-file"), hostsFile(plan));
-    Files.write(directory.resolve("folders"), otherFileSystems(plan.program()));
+    Set<String> used = usedPaths(plan.program());
+    Files.write(
+        directory.resolve("folders"),
+        plan.root() == null ? otherFileSystems(used) : missingIn(Path.of(plan.root()), used));
     for (LabHost host : plan.hosts()) {
       Path own = directory.resolve("hosts").resolve(host.name());
       Files.createDirectories(own.resolve("disk"));
@@ -68,11 +72,13 @@ public final class LabFiles {
   }
 
   private static String environment(LabPlan plan) {
-    return "SWITCH=%s\nFIRST_PROCESS=%s\nIMAGE=%s\n"
+    return "SWITCH=%s\nFIRST_PROCESS=%s\nIMAGE=%s\nROOT=%s\nJAVA=%s\n"
         .formatted(
             plan.namespace("switch"),
             plan.hasGuests() ? "guest/run" : "host",
-            plan.hasGuests() ? quote(List.of(plan.guestImage())) : "");
+            plan.hasGuests() ? quote(List.of(plan.guestImage())) : "",
+            quote(List.of(plan.root() == null ? "/" : plan.root())),
+            quote(List.of(System.getProperty("java.home") + "/bin/java")));
   }
 
   private static String environment(LabPlan plan, LabHost host) {
@@ -112,21 +118,49 @@ public final class LabFiles {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /**
-   * Returns the mount points other than "/" that contain Rulemaker or its Java runtime. These must
-   * be mounted in each host, which otherwise sees only the root file system.
-   */
-  private static Set<String> otherFileSystems(List<String> program) throws IOException {
+  /** Returns the paths of Rulemaker and its Java runtime. */
+  private static Set<String> usedPaths(List<String> program) throws IOException {
     Set<String> used = new TreeSet<>();
     used.add(System.getProperty("java.home"));
     used.add(System.getProperty("user.dir"));
-    for (String word : program) {
+    // Debian's runtime links to its configuration in /etc.
+    used.add(Path.of(System.getProperty("java.home"), "conf/net.properties").toRealPath() + "");
+    List<String> words = new ArrayList<>(program);
+    words.add(System.getProperty("java.class.path"));
+    for (String word : words) {
       for (String part : word.split(":")) {
         if (part.startsWith("/")) {
           used.add(Path.of(part).toAbsolutePath().normalize().toString());
         }
       }
     }
+    return used;
+  }
+
+  /**
+   * Returns the outermost directories of this machine that contain a used path and that another
+   * root lacks. These must be mounted in each host.
+   */
+  private static Set<String> missingIn(Path root, Set<String> used) {
+    Set<String> directories = new TreeSet<>();
+    for (String text : used) {
+      Path path = Path.of(text);
+      IntStream.rangeClosed(1, path.getNameCount())
+          .mapToObj(count -> path.subpath(0, count))
+          .filter(part -> !Files.exists(root.resolve(part)))
+          .map(part -> "/" + part)
+          .findFirst()
+          .filter(missing -> Files.isDirectory(Path.of(missing)))
+          .ifPresent(directories::add);
+    }
+    return directories;
+  }
+
+  /**
+   * Returns the mount points other than "/" that contain a used path. These must be mounted in each
+   * host, which otherwise sees only the root file system.
+   */
+  private static Set<String> otherFileSystems(Set<String> used) throws IOException {
     List<String> mounts =
         Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
             .map(line -> line.split(" ")[4])

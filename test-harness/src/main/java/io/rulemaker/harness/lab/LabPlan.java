@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
  *     to the first network
  * @param guestImage the root image ({@link GuestImage}) if each host runs its own kernel; null if
  *     hosts are namespaces of this machine's kernel
+ * @param root the directory ({@link DebianRoot}) whose files the hosts see if they are namespaces;
+ *     null if they see the files of this machine
  */
 public record LabPlan(
     String name,
@@ -26,7 +28,8 @@ public record LabPlan(
     List<String> program,
     long owner,
     int links,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String guestImage) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String guestImage,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String root) {
   public static final String DEFAULT_NAME = "lab";
 
   private static final String NETWORK = "10.77.0.";
@@ -42,7 +45,7 @@ public record LabPlan(
   public static LabPlan temporary(
       String prefix, List<LabHost> hosts, int diskMegabytes, List<String> program) {
     long pid = ProcessHandle.current().pid();
-    return new LabPlan(prefix + pid, hosts, diskMegabytes, program, pid, 1, null);
+    return new LabPlan(prefix + pid, hosts, diskMegabytes, program, pid, 1, null, null);
   }
 
   public LabPlan {
@@ -74,7 +77,13 @@ public record LabPlan(
 
   /** Returns the same plan with hosts that boot their own kernel from a root image. */
   public LabPlan withGuests(Path image) {
-    return new LabPlan(name, hosts, diskMegabytes, program, owner, links, image.toString());
+    return new LabPlan(name, hosts, diskMegabytes, program, owner, links, image.toString(), null);
+  }
+
+  /** Returns the same plan with hosts that see another root directory than this machine's. */
+  public LabPlan withRoot(Path directory) {
+    return new LabPlan(
+        name, hosts, diskMegabytes, program, owner, links, null, directory.toString());
   }
 
   /** Returns whether each host runs its own kernel. */

@@ -43,7 +43,7 @@ class LabTest {
   }
 
   private static LabPlan plan(String name, long owner) {
-    return new LabPlan(name, HOSTS, 16, List.of("/bin/true"), owner, 1, null);
+    return new LabPlan(name, HOSTS, 16, List.of("/bin/true"), owner, 1, null, null);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.procedure;
 
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.harness.lab.DebianRoot;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -52,7 +53,9 @@ final class LabTestbed implements Testbed, AutoCloseable {
       throws LabException {
     String prefix = "procedure" + LABS.incrementAndGet() + "p";
     List<LabHost> hosts = LabPlan.numbered(Procedure.NODES.size());
-    Lab lab = Lab.create(LabPlan.temporary(prefix, hosts, DISK_MEGABYTES, program));
+    Lab lab =
+        Lab.create(
+            DebianRoot.applySelected(LabPlan.temporary(prefix, hosts, DISK_MEGABYTES, program)));
     try {
       LabTestbed testbed = new LabTestbed(lab, product);
       testbed.setUp(procedure);

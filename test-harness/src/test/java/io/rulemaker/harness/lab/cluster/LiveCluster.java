@@ -102,7 +102,7 @@ final class LiveCluster implements AutoCloseable {
     }
     Lab.removeAbandoned();
     long process = ProcessHandle.current().pid();
-    return new LabPlan(name + process, hosts, 256, program(), process, links, null);
+    return new LabPlan(name + process, hosts, 256, program(), process, links, null, null);
   }
 
   /** Returns the command that runs Rulemaker from the test class path, with its usual logging. */
