@@ -76,6 +76,16 @@ public final class FenceAgents {
         || agent.matches("fence_(?!(ack_manual|node|tool|virtd)$)[A-Za-z0-9_.-]+");
   }
 
+  /** Returns the command line with which an agent in a directory prints its metadata. */
+  public static List<String> metadataCommand(Path directory, String agent) {
+    if (!GlueAgents.isPlugin(agent)) {
+      return List.of(directory.resolve(agent).toString(), "-o", "metadata");
+    }
+    List<String> command = new ArrayList<>(GlueAgents.arguments(agent, "metadata", null));
+    command.add(0, directory.resolve(GlueAgents.PROGRAM).toString());
+    return command;
+  }
+
   /**
    * Returns an agent's metadata, which is cached after the first successful read.
    *

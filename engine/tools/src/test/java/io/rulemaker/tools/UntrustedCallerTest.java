@@ -64,6 +64,12 @@ class UntrustedCallerTest implements CallingProcess {
   }
 
   @Test
+  void validatesInTheCallersProcess() {
+    assertStartsOver("crm_verify --xml-pipe");
+    assertStartsOver("crm_resource --validate --class ocf --provider heartbeat --agent Dummy");
+  }
+
+  @Test
   void decompressesOnlyInTheCallersProcess() throws IOException {
     assertStartsOver("cibadmin -5 -x cib.bz2");
     assertStartsOver("crm_diff -o cib.xml -n cib.gz");

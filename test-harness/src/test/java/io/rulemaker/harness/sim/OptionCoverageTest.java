@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.option.OptionDefinition;
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.simulator.RandomChoices;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -57,7 +56,7 @@ class OptionCoverageTest {
               "A simulated device answers these queries at once."));
 
   @Test
-  void everyOptionOfProductIsDrawnOrHasReason() throws IOException {
+  void everyOptionOfProductIsDrawnOrHasReason() {
     Set<String> missing = optionsOfProduct();
     assertTrue(missing.contains("no-quorum-policy"), "cannot read the options: " + missing);
     for (RunOptions run : RUNS.subList(0, 500)) {
@@ -73,18 +72,13 @@ class OptionCoverageTest {
     assertEquals(Set.of(), missing, "Add new options to RunOption.");
   }
 
-  /** Reads the table from which {@code verify} knows the options. */
-  private static Set<String> optionsOfProduct() throws IOException {
-    try (InputStream table =
-        OptionCoverageTest.class.getResourceAsStream(
-            "/io/rulemaker/analysis/verify/settings.txt")) {
-      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith("option "))
-          .flatMap(line -> Stream.of(line.substring(line.indexOf('|') + 2).split(" ")))
-          .map(word -> word.replaceFirst("=.*", ""))
-          .collect(Collectors.toCollection(TreeSet::new));
-    }
+  /** Returns the names and aliases of the options that have an effect. */
+  private static Set<String> optionsOfProduct() {
+    return Stream.of(OptionGroup.values())
+        .flatMap(group -> group.options().stream())
+        .filter(option -> !option.is(OptionDefinition.Flag.IGNORED))
+        .flatMap(option -> option.names().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   @Test

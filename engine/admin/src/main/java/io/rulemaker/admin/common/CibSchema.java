@@ -12,6 +12,7 @@ import io.rulemaker.analysis.verify.KnownSettings;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Code;
 import java.io.IOException;
@@ -38,10 +39,10 @@ import org.xml.sax.helpers.AttributesImpl;
  */
 public final class CibSchema {
   /** The newest schema of the Pacemaker release that the low-level tools emulate. */
-  public static final String LATEST = "pacemaker-3.9";
+  public static final String LATEST = PacemakerRelease.EMULATED.schema();
 
   /** The feature set of the Pacemaker release that the low-level tools emulate. */
-  public static final String FEATURE_SET = "3.16.1";
+  public static final String FEATURE_SET = PacemakerRelease.EMULATED.featureSet();
 
   /** The error message for a CIB that is not valid. */
   public static final String VIOLATION = "Update does not conform to the configured schema";
@@ -78,7 +79,6 @@ public final class CibSchema {
           "remote-tls-port",
           "remote-clear-port");
 
-  private static final Path DIRECTORY = Path.of("/usr/share/pacemaker");
   private static final String NAMES = "pacemaker-(1\\.[023]|[23]\\.(\\d|10)|4\\.0|next)";
   private static final Set<String> REFERRING_TAGS = Set.of("resource_ref", "obj_ref", "role");
   private static final Set<String> FREE_ID_TAGS = Set.of("node", "acl_target", "acl_group");
@@ -110,6 +110,10 @@ public final class CibSchema {
   public static Element presented(Element original) {
     Element cib = withoutExtensions(original);
     cib.set("validate-with", LATEST).set("crm_feature_set", FEATURE_SET);
+    if (PacemakerRelease.isVersion3()) {
+      // The cluster stores the 3.x syntax that clients have written, which the schema forbids.
+      SchemaUpgrade.translate(cib.child("configuration"));
+    }
     CibVersion.of(cib).writeTo(cib);
     CibDocument.REQUIRED_SECTIONS.forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
     for (Element set : cib.child("configuration").childrenOf("crm_config")) {
@@ -157,9 +161,13 @@ public final class CibSchema {
     return !cib.get("validate-with", "none").equals("none");
   }
 
-  /** Returns whether a CIB has a supported schema but was written by a newer Pacemaker release. */
+  /**
+   * Returns whether a CIB has a supported schema but was written by a newer Pacemaker release.
+   * Pacemaker 3 does not check this.
+   */
   public static boolean hasNewerFeatures(Element cib) {
-    return compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
+    return !PacemakerRelease.isVersion3()
+        && compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
         && compare(cib.get("validate-with", ""), LATEST) <= 0;
   }
 
@@ -293,7 +301,7 @@ public final class CibSchema {
   }
 
   private static Optional<Schema> compile(String name) {
-    Path file = DIRECTORY.resolve(name + ".rng");
+    Path file = PacemakerRelease.SCHEMA_DIRECTORY.resolve(name + ".rng");
     if (!Files.isReadable(file)) {
       return Optional.empty();
     }

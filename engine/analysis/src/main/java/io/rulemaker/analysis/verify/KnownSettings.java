@@ -1,5 +1,8 @@
 package io.rulemaker.analysis.verify;
 
+import io.rulemaker.cib.option.OptionDefinition;
+import io.rulemaker.cib.option.OptionDefinition.Flag;
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +16,7 @@ import java.util.Map;
 
 /**
  * The elements, attributes and options of a configuration, and whether the cluster reads them. They
- * are listed in {@code settings.txt}, which also describes its format.
+ * are listed in {@code settings.txt}, which also describes its format, and in {@link OptionGroup}.
  */
 public final class KnownSettings {
   /**
@@ -31,6 +34,12 @@ public final class KnownSettings {
   private static final Map<String, Map<String, Ignored>> IGNORED = new HashMap<>();
 
   static {
+    addOptions("property", OptionGroup.clusterProperties());
+    addOptions("meta", OptionGroup.metaAttributes());
+    addOptions("clone-meta", OptionGroup.CLONE.options());
+    addOptions("operation", OptionGroup.OPERATION.options());
+    addOptions("parameter", OptionGroup.FENCING.options());
+    addOptions("alert-meta", OptionGroup.ALERT.options());
     try (InputStream table = KnownSettings.class.getResourceAsStream("settings.txt")) {
       new String(table.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
@@ -43,6 +52,19 @@ public final class KnownSettings {
 
   private KnownSettings() {}
 
+  private static void addOptions(String place, List<OptionDefinition> options) {
+    for (OptionDefinition option : options) {
+      String type = option.values().isEmpty() ? option.type() : String.join(",", option.values());
+      for (String name : option.names()) {
+        if (option.is(Flag.IGNORED)) {
+          entries(IGNORED, place).put(name, new Ignored(Severity.WARNING, "", "remove it"));
+        } else {
+          entries(OPTIONS, place).put(name, option.is(Flag.CHECKED) ? type : "");
+        }
+      }
+    }
+  }
+
   private static void addRow(String[] columns) {
     List<String> head = List.of(columns[0].strip().split(" "));
     Map<String, String> names = names(columns[1]);
@@ -52,7 +74,6 @@ public final class KnownSettings {
           entries(ATTRIBUTES, where).putAll(names);
           entries(CHILDREN, where).putAll(names(columns[2]));
         }
-        case "option" -> entries(OPTIONS, where).putAll(names);
         default -> {
           Severity severity = Severity.valueOf(head.get(0).toUpperCase(Locale.ROOT));
           names.forEach(

@@ -87,7 +87,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   private void checkProperty(Option option) {
     if (OptionNames.isOnlyMeta(option.name)) {
       warn(option, UNKNOWN, "move it to rsc_defaults");
-    } else {
+    } else if (!KnownSettings.isOption("property", option.name)) {
       checkSpelling(option, Place.CLUSTER);
     }
   }

@@ -2,6 +2,8 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.analysis.verify.KnownSettings.Ignored;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.option.OptionDefinition;
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +32,9 @@ record SettingCheck(Cluster cluster) {
 
   /** Maps the former names of meta attributes, which are still read, to their current names. */
   private static final Map<String, String> FORMER_NAMES =
-      Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
+      OptionGroup.metaAttributes().stream()
+          .filter(option -> !option.alias().isEmpty())
+          .collect(Collectors.toMap(OptionDefinition::alias, OptionDefinition::name));
 
   /** Checks an element and its descendants. */
   void check(Element element) {
@@ -154,7 +159,7 @@ record SettingCheck(Cluster cluster) {
         switch (type) {
           case "" -> null;
           case "boolean" -> Booleans.parse(value).isPresent() ? null : "true or false";
-          case "duration" ->
+          case "duration", "timeout" ->
               Durations.interval(value).isPresent() ? null : "a duration such as 60s";
           case "integer" -> Integers.parse(value).isPresent() ? null : "an integer";
           case "role" ->

@@ -35,6 +35,7 @@ class SettingCheckTest {
           property remove-after-stop=true | ERROR | 'remove-after-stop' has no effect
           property default-resource-failure-stickiness=-5 | ERROR | set migration-threshold
           property load-threshold=50% | WARNING | 'load-threshold' has no effect
+          property fencing-reaction=panic | WARNING | 'fencing-reaction' has no effect
           property node-pending-timeout=1h | WARNING | 'node-pending-timeout' has no effect
           property enable-acl=maybe | ERROR | enable-acl 'maybe' is invalid
           property policy-stop-limit=half | ERROR | policy-stop-limit 'half' is invalid

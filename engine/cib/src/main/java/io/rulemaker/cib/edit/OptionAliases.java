@@ -1,6 +1,8 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.option.OptionDefinition;
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
 import java.util.HashSet;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The cluster options that have two names (CF-25). Code, messages and documentation use the name
@@ -15,24 +18,14 @@ import java.util.TreeMap;
  */
 public final class OptionAliases {
   private static final Map<String, String> NAME_BY_ALIAS =
-      new TreeMap<>(
-          Map.of(
-              "fencing-enabled",
-              "stonith-enabled",
-              "fencing-action",
-              "stonith-action",
-              "fencing-timeout",
-              "stonith-timeout",
-              "fencing-max-attempts",
-              "stonith-max-attempts",
-              "fencing-watchdog-timeout",
-              "stonith-watchdog-timeout",
-              "fencing-reaction",
-              "fence-reaction",
-              "stop-removed-resources",
-              "stop-orphan-resources",
-              "cancel-removed-actions",
-              "stop-orphan-actions"));
+      OptionGroup.clusterProperties().stream()
+          .filter(option -> !option.alias().isEmpty())
+          .collect(
+              Collectors.toMap(
+                  OptionDefinition::alias,
+                  OptionDefinition::name,
+                  (one, other) -> one,
+                  TreeMap::new));
 
   private OptionAliases() {}
 

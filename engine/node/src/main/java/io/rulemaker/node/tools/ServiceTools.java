@@ -26,7 +26,12 @@ public final class ServiceTools implements ToolServer.Handler {
       new DampenedUpdates(CompletableFuture.delayedExecutor(Retry.DELAY_MS, TimeUnit.MILLISECONDS));
 
   private record LocalMember(
-      Admin admin, String localNode, String user, MemberClient member, DampenedUpdates updates)
+      Admin admin,
+      Analyzer analyzer,
+      String localNode,
+      String user,
+      MemberClient member,
+      DampenedUpdates updates)
       implements LiveCluster {
     @Override
     public void dampen(Command.Dampen update) {
@@ -62,7 +67,7 @@ public final class ServiceTools implements ToolServer.Handler {
     LiveConnection connection =
         caller.equals(person) ? member.connection() : Retry.queries(member.connection());
     Admin admin = new Admin(connection, caller, analyzer);
-    LiveCluster live = new LocalMember(admin, node, user, member, updates);
+    LiveCluster live = new LocalMember(admin, analyzer, node, user, member, updates);
     return Tools.run(new Invocation(words.get(0), arguments, process, live));
   }
 }

@@ -1,7 +1,10 @@
 package io.rulemaker.tools.attribute;
 
+import io.rulemaker.admin.common.PacemakerRelease;
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.OptionMetadata;
 import io.rulemaker.tools.common.OptionalValue;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.ToolException;
@@ -22,8 +25,8 @@ public final class CrmAttribute extends AttributeTool {
       names = {"-P", "--pattern"},
       paramLabel = "REGEX",
       description =
-          "Select all attributes whose names match this regular expression. Changes"
-              + " require --lifetime=reboot.")
+          "Select all attributes whose names match this regular expression. With the"
+              + " schemas of Pacemaker 2, changes require --lifetime=reboot.")
   private String pattern;
 
   @Option(
@@ -42,6 +45,22 @@ public final class CrmAttribute extends AttributeTool {
       names = {"-!", "--inhibit-policy-engine"},
       description = "Accepted for compatibility; the scheduler runs after every change.")
   boolean inhibitScheduler;
+
+  @Option(
+      names = {"-L", "--list-options"},
+      paramLabel = "cluster",
+      description = "Describe the cluster options.")
+  private String optionList;
+
+  @Option(
+      names = {"-a", "--all"},
+      description = "With --list-options, also print the advanced options. XML always has them.")
+  private boolean all;
+
+  @Option(
+      names = "--score",
+      description = "Accepted for compatibility; value++ and value+=N are always expanded.")
+  boolean score;
 
   private String name;
   private String promoted;
@@ -92,6 +111,9 @@ public final class CrmAttribute extends AttributeTool {
 
   @Override
   protected ExitStatus run() {
+    if (optionList != null) {
+      return listOptions();
+    }
     if (pattern != null) {
       call.process().requireOwnProcess(); // A match can take exponential time.
     }
@@ -112,6 +134,8 @@ public final class CrmAttribute extends AttributeTool {
     }
     if (!isChange) {
       command.query(names(), command.find(any -> true).isEmpty() ? defaultValue : null);
+    } else if (PacemakerRelease.isVersion3()) {
+      command.forNames(names()).forEach(each -> perform(each, null));
     } else if (section == Section.STATUS) {
       changeMatches(command);
     } else {
@@ -121,9 +145,19 @@ public final class CrmAttribute extends AttributeTool {
     return ExitStatus.OK;
   }
 
+  private ExitStatus listOptions() {
+    if (!optionList.equals("cluster")) {
+      throw ExitStatus.USAGE.exception(
+          "Invalid --list-options value '%s': expected cluster", optionList);
+    }
+    new OptionMetadata("cluster-options", "Cluster properties", OptionGroup.clusterProperties())
+        .print(output, all);
+    return ExitStatus.OK;
+  }
+
   /**
-   * On a CIB file, Pacemaker fails to update a node that has no attributes, and changes nothing on
-   * a node that has only one.
+   * On a CIB file, Pacemaker 2 fails to update a node that has no attributes, and changes nothing
+   * on a node that has only one.
    */
   private void changeMatches(AttributeCommand command) {
     int count = command.find(any -> true).size();

@@ -2,6 +2,7 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.XPathSearch;
 import io.rulemaker.controller.acl.AccessControl;
@@ -35,7 +36,18 @@ public final class Cibadmin extends Tool {
 
   @Override
   protected CommandLine parser() {
-    return super.parser().setAbbreviatedOptionsAllowed(true);
+    CommandLine parser = super.parser();
+    // In Pacemaker 2, --sco is an abbreviation of --scope.
+    if (PacemakerRelease.isVersion3()) {
+      parser
+          .getCommandSpec()
+          .addOption(
+              CommandLine.Model.OptionSpec.builder("--score")
+                  .description(
+                      "Accepted for compatibility; NAME++ and NAME+=N are always expanded.")
+                  .build());
+    }
+    return parser.setAbbreviatedOptionsAllowed(true);
   }
 
   @Override

@@ -2,10 +2,13 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.PacemakerRelease;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.io.IOException;
@@ -15,10 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code crm_shadow}: manages copies of the CIB in which changes can be prepared. */
 public final class CrmShadow extends Tool {
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
+
   private static final String NEEDS_FORCE =
       "  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.";
   static final String DANGEROUS = "The supplied command is considered dangerous." + NEEDS_FORCE;
@@ -107,9 +113,12 @@ public final class CrmShadow extends Tool {
     Path directory = call.process().requireOwnProcess();
     resolveName();
     switch (operation) {
-      case WHICH -> output.line(name);
-      case FILE -> output.line(path());
-      case DISPLAY -> output.print(CibXml.text(read()));
+      case WHICH -> report(name + "\n");
+      case FILE -> report(path() + "\n").set("file", path());
+      case DISPLAY -> {
+        String content = CibXml.text(read());
+        report(content).add("content").cdata(content);
+      }
       case DIFF -> {
         return diff();
       }
@@ -128,6 +137,17 @@ public final class CrmShadow extends Tool {
       }
     }
     return ExitStatus.OK;
+  }
+
+  /** Prints a result as text, and returns the element for its XML form. */
+  private XmlNode report(String text) {
+    output.print(text);
+    return output.xml().add("shadow").set("instance", name);
+  }
+
+  private void instruct(String text) {
+    output.line(text);
+    output.xml().add("instruction").text(text);
   }
 
   private void resolveName() {
@@ -159,11 +179,13 @@ public final class CrmShadow extends Tool {
                     "Could not access shadow instance '%s': No such file or directory", name));
   }
 
-  /** Returns the CIB of which the shadow is a copy. As in Pacemaker, a file is never written. */
+  /** Returns the CIB of which the shadow is a copy. Pacemaker 2 never writes such a file. */
   private CibStore original() {
     return call.process()
         .variable("CIB_file")
-        .<CibStore>map(file -> new FileStore(new CibFile(file, call.process()).inMemory()))
+        .map(path -> new CibFile(path, call.process()))
+        .<CibStore>map(
+            file -> new FileStore(PacemakerRelease.isVersion3() ? file : file.inMemory()))
         .orElseGet(() -> new LiveStore(call.live().admin(), call));
   }
 
@@ -185,9 +207,9 @@ public final class CrmShadow extends Tool {
     output.line("Setting up shadow instance");
     Optional<String> shell = call.process().variable("SHELL");
     if (batch || shell.isEmpty()) {
-      output.line(
-          "%s the following into your shell:\n  CIB_shadow=%s ; export CIB_shadow",
-          instruction, name);
+      instruct(
+          "%s the following into your shell:\n  CIB_shadow=%s ; export CIB_shadow"
+              .formatted(instruction, name));
       return ExitStatus.OK;
     }
     output.line("Type Ctrl-D to exit the crm_shadow shell");
@@ -220,7 +242,8 @@ public final class CrmShadow extends Tool {
   private ExitStatus diff() {
     Element shadow = read();
     Optional<Element> patch = PatchBuilder.between(original().read(), shadow, true);
-    patch.ifPresent(diff -> output.print(new Patch(diff).describe()));
+    XmlNode result = report(patch.map(diff -> new Patch(diff).describe()).orElse(""));
+    patch.ifPresent(diff -> result.add("xml-patchset").cdata(CibXml.text(diff)));
     return patch.isPresent() ? ExitStatus.ERROR : ExitStatus.OK;
   }
 
@@ -250,7 +273,7 @@ public final class CrmShadow extends Tool {
   }
 
   private void remindToLeave() {
-    output.line(
+    instruct(
         "Please remember to unset the CIB_shadow variable by pasting the following into your shell:\n  unset CIB_shadow");
   }
 }

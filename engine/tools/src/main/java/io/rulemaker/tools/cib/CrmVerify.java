@@ -1,18 +1,14 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.CibSchema;
-import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
-import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -59,14 +55,18 @@ public final class CrmVerify extends Tool {
               + " include advice.")
   private boolean[] verbose = {};
 
+  @Option(
+      names = {"-q", "--quiet"},
+      description = "Print nothing; the exit code gives the result.")
+  private boolean quiet;
+
   @Override
   protected ExitStatus run() {
-    call.process().requireOwnProcess();
+    call.process().requireOwnProcessUnlessRoot();
     try {
       return verify(read());
     } catch (ToolException e) {
-      // Unlike the other tools, crm_verify never includes its errors in the XML result.
-      call.process().printError(errorText(e) + "\n");
+      report(errorText(e));
       return e.status();
     }
   }
@@ -83,29 +83,23 @@ public final class CrmVerify extends Tool {
     cib.getOrCreateChild("status");
     Optional<String> violation = CibSchema.violation(cib);
     if (violation.isPresent()) {
-      call.process().printError("Relax-NG validity error : " + violation.get() + "\n");
+      report("Relax-NG validity error : " + violation.get());
       throw failure(INVALID);
     }
     if (!CibSchema.isEnabled(cib)) {
-      call.process().printError(CibSchema.DISABLED + "\n");
+      report(CibSchema.DISABLED);
     }
     return check(CibXml.withoutComments(cib), hasStatus);
   }
 
   private ExitStatus check(Element cib, boolean hasStatus) {
-    Cluster cluster = Cibs.observe(cib);
-    List<Finding> findings = new ArrayList<>();
-    FindingSearch search = new FindingSearch(cib, cluster, findings);
-    search.checkOptions();
-    boolean draft = live && call.isOnFile();
-    for (Problem problem : ConfigurationVerifier.verify(Cibs.upgraded(cib))) {
-      findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled, draft));
-    }
-    search.checkObjects(hasStatus);
+    List<Finding> findings =
+        call.live().analyzer().run(new Verification(cib, hasStatus, live && call.isOnFile()));
+    int verbosity = Math.max(verbose.length, reportsInXml() ? 1 : 0);
     // crmsh passes -VV and displays every unrecognized line as an error.
     findings.stream()
-        .filter(finding -> verbose.length >= finding.verbosity())
-        .forEach(finding -> call.process().printError(finding.text() + "\n"));
+        .filter(finding -> verbosity >= finding.verbosity())
+        .forEach(finding -> report(finding.text()));
     List<Finding.Level> levels = findings.stream().map(Finding::level).toList();
     if (levels.contains(Finding.Level.ERROR)) {
       throw failure(INVALID);
@@ -116,9 +110,22 @@ public final class CrmVerify extends Tool {
     return ExitStatus.OK;
   }
 
+  /** Pacemaker 2.1.5 never includes the messages in the XML result. */
+  private boolean reportsInXml() {
+    return output.isXml() && PacemakerRelease.isVersion3();
+  }
+
+  private void report(String message) {
+    if (!quiet && reportsInXml()) {
+      output.error(message.replaceFirst("^\\(\\w+\\) \t", ""));
+    } else if (!quiet) {
+      call.process().printError(message + "\n");
+    }
+  }
+
   private ToolException failure(String verdict) {
     return ExitStatus.CONFIG.exception(
-        verdict + (verbose.length == 0 ? "\n-V may provide more details" : ""));
+        verdict + (verbose.length == 0 && !reportsInXml() ? "\n-V may provide more details" : ""));
   }
 
   private Element read() {

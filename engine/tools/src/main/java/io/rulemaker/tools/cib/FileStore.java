@@ -1,6 +1,7 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
@@ -86,6 +87,9 @@ record FileStore(CibFile file) implements CibStore {
             SchemaUpgrade.upgradeToSeries3(cib, notice -> {});
           } catch (CibException e) {
             throw ExitStatus.CONFIG.exception(e.getMessage());
+          }
+          if (PacemakerRelease.isVersion3()) {
+            SchemaUpgrade.translate(cib.child("configuration"));
           }
           new CibVersion(CibVersion.of(cib).adminEpoch() + 1, 1, 1).writeTo(cib);
           return cib.set("validate-with", CibSchema.LATEST);

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
@@ -20,7 +21,7 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
     pairs(set, "stonith-action", "poweroff"::equals)
         .forEach(
             pair ->
-                warn(
+                warnInVersion2(
                     "unpack_config",
                     "Support for stonith-action of 'poweroff'"
                         + DEPRECATED
@@ -125,7 +126,7 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
       if (state.has("uname")
           && cluster.nodes.withId(state.id()) == null
           && cluster.nodes.named(state.get("uname")) == null) {
-        warn(
+        warnInVersion2(
             "unpack_node_state",
             "Ignoring recorded node state for '%s' because it is no longer in the configuration"
                 .formatted(state.get("uname")));
@@ -134,7 +135,7 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
     for (Node node : cluster.nodes) {
       if (!node.remote && node.unclean() && isFencingEnabled()) {
         if (cluster.fencingAvailable()) {
-          warn("schedule_fencing", "Scheduling node %s for fencing".formatted(node.name));
+          warnInVersion2("schedule_fencing", "Scheduling node %s for fencing".formatted(node.name));
         } else {
           warn(
               "schedule_fencing_and_shutdowns",
@@ -164,6 +165,12 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
 
   private void warn(String source, String message) {
     findings.add(Finding.logged(Level.WARNING, source, message));
+  }
+
+  /** Adds a warning that no longer changes the exit code in Pacemaker 3. */
+  private void warnInVersion2(String source, String message) {
+    Level level = PacemakerRelease.isVersion3() ? Level.REMARK : Level.WARNING;
+    findings.add(Finding.logged(level, source, message));
   }
 
   private void fail(String source, String message) {

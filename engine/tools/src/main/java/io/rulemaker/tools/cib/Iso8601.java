@@ -1,9 +1,11 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.IsoDuration;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.time.Instant;
@@ -11,13 +13,17 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code iso8601}: parses and prints dates, durations and periods. */
 public final class Iso8601 extends Tool {
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
+
   private static final Pattern OFFSET =
       Pattern.compile("[ T]\\d[\\d:]* ?(Z|[-+](?:0\\d|1[0-7])(?::?[0-5]\\d)?)$");
   private static final long SECONDS_FROM_YEAR_ONE_TO_1970 = 62_135_596_800L;
@@ -94,26 +100,35 @@ public final class Iso8601 extends Tool {
       time = parse(date).orElseThrow(() -> invalid("date/time", date));
     }
     if (time != null) {
-      output.line("%s: %s", now ? "Current date/time" : "Date", format(time));
+      print(now ? "Current date/time" : "Date", "date", format(time));
     }
     if (duration != null) {
       IsoDuration length =
           IsoDuration.parse(duration).orElseThrow(() -> invalid("duration", duration));
-      output.line("Duration: " + describe(length));
+      print("Duration", "duration", describe(length));
       time = time == null ? null : length.after(time);
     }
     if (period != null) {
-      output.line("Period: " + describePeriod().orElseThrow(() -> invalid("interval", period)));
+      List<String> ends = periodEnds().orElseThrow(() -> invalid("interval", period));
+      output.line("Period: " + String.join(" to ", ends));
+      XmlNode element = output.xml().add("period");
+      element.add("start").text(ends.get(0));
+      element.add("end").text(ends.get(1));
     }
     if (time != null && duration != null) {
-      output.line("Duration ends at: " + format(time));
+      print("Duration ends at", "duration_ends", format(time));
     }
     return time == null || expected == null || expected.equals(format(time))
         ? ExitStatus.OK
         : ExitStatus.ERROR;
   }
 
-  private Optional<String> describePeriod() {
+  private void print(String label, String tag, String value) {
+    output.line("%s: %s", label, value);
+    output.xml().add(tag).text(value);
+  }
+
+  private Optional<List<String>> periodEnds() {
     String[] ends = period.split("/", -1);
     if (ends.length != 2) {
       return Optional.empty();
@@ -129,7 +144,7 @@ public final class Iso8601 extends Tool {
         from ->
             parse(ends[1])
                 .or(() -> IsoDuration.parse(ends[1]).map(length -> length.after(from)))
-                .map(to -> format(from) + " to " + format(to)));
+                .map(to -> List.of(format(from), format(to))));
   }
 
   private Optional<ZonedDateTime> parse(String text) {

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.CibXml;
 import java.util.Objects;
@@ -18,7 +19,8 @@ record LegacyPatch(Element diff) {
   private static final String ADDED = "diff-added";
 
   static boolean isUsedFor(Element source) {
-    return CibSchema.compare(source.get("crm_feature_set", ""), LAST_FEATURE_SET) <= 0;
+    return !PacemakerRelease.isVersion3()
+        && CibSchema.compare(source.get("crm_feature_set", ""), LAST_FEATURE_SET) <= 0;
   }
 
   /** Returns the patch from the source to the target, or empty if they are equivalent. */

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
@@ -64,10 +65,13 @@ public final class CibXml {
   }
 
   /**
-   * Returns a document as text. Like Pacemaker, escapes apostrophes outside comments, and replaces
-   * the control characters in values with printable text.
+   * Returns a document as text. Like Pacemaker 2, escapes apostrophes outside comments, and
+   * replaces the control characters in values with printable text.
    */
   public static String text(Element document) {
+    if (PacemakerRelease.isVersion3()) {
+      return CibWriter.write(document);
+    }
     boolean printable = document.findAll(CibXml::hasControlCharacter).isEmpty();
     String text = CibWriter.write(printable ? document : printable(document));
     return text.indexOf('\'') < 0

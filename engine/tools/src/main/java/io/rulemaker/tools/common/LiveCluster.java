@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.membership.Command;
 
 /** Access to the running cluster with the caller's identity. */
@@ -12,6 +13,11 @@ public interface LiveCluster {
    * @throws io.rulemaker.admin.common.AdminException if no member is reachable
    */
   Admin admin();
+
+  /** Returns the analyzer for input that the caller supplies. It needs no running cluster. */
+  default Analyzer analyzer() {
+    return Analyzer.IN_PROCESS;
+  }
 
   /** Returns the name of the node on which the tool was called. */
   String localNode();

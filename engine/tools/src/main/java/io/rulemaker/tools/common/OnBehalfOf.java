@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.membership.Command;
 
 /**
@@ -18,6 +19,11 @@ record OnBehalfOf(String user, LiveCluster cluster) implements LiveCluster {
           user);
     }
     return admin;
+  }
+
+  @Override
+  public Analyzer analyzer() {
+    return cluster.analyzer();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.PacemakerRelease;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -14,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public abstract class Tool {
   /** The Pacemaker release that the tools emulate. Clients such as crmsh parse it. */
-  public static final String PACEMAKER_VERSION = "2.1.5";
+  public static final String PACEMAKER_VERSION = PacemakerRelease.EMULATED.version();
 
   @Option(
       names = {"-?", "--help", "--help-all"},

@@ -2,6 +2,7 @@ package io.rulemaker.tools.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.common.IoErrors;
@@ -26,8 +27,6 @@ public final class ToolOutput {
     NONE
   }
 
-  private static final String API_VERSION = "2.25";
-
   private final Invocation call;
   private final Format format;
   private final String file;
@@ -42,7 +41,7 @@ public final class ToolOutput {
     this.format = format;
     this.file = file;
     this.fancy = fancy;
-    result.set("api-version", API_VERSION).set("request", request(call));
+    result.set("api-version", PacemakerRelease.EMULATED.apiVersion()).set("request", request(call));
   }
 
   /** Creates an output that writes text to standard output. */

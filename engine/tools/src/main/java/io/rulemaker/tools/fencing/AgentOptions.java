@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options of {@code stonith_admin} that run a fence agent outside the cluster. */
@@ -64,7 +65,12 @@ final class AgentOptions {
               .orElseThrow(() -> ExitStatus.USAGE.exception("OCF_RESKEY_%s is not set", name)));
     }
     input.keySet().removeIf(name -> name.startsWith("pcmk_")); // These are for the cluster.
-    input.putIfAbsent("plug", "node1"); // The cluster supplies the target.
+    // The cluster supplies the target, but an agent that takes none would warn about it.
+    String metadata = run(process, Map.of("action", "metadata"), timeoutSeconds).output();
+    Stream.of("plug", "port")
+        .filter(name -> metadata.contains("<parameter name=\"" + name + "\""))
+        .findFirst()
+        .ifPresent(name -> input.putIfAbsent(name, "node1"));
     input.put("action", "validate-all");
     ProcessOutcome result = run(process, input, timeoutSeconds);
     boolean valid = result.exitCode() == 0;

@@ -3,19 +3,24 @@ package io.rulemaker.tools.membership;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.util.List;
 import java.util.function.Predicate;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code crm_node}: prints the names, IDs and membership of nodes. */
 @CommandLine.Command(description = "Print the names, IDs and membership of nodes.")
 public final class CrmNode extends Tool {
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
+
   @Option(
       names = {"-f", "--force"},
       description = "Confirm the removal of a node with --remove.")
@@ -32,15 +37,12 @@ public final class CrmNode extends Tool {
     commands.add(
         "-N --name-for-id ID",
         "Print the name of the node with this ID.",
-        id -> output.line(find(state(), node -> node.id().equals(id)).name()));
+        id -> printName(find(state(), node -> node.id().equals(id)).name()));
     commands.add(
         "-q --quorum",
         "Print 1 if this partition has quorum, and 0 otherwise.",
-        none -> output.line(state().quorate() ? "1" : "0"));
-    commands.add(
-        "-p --partition",
-        "Print the connected members.",
-        none -> output.line(String.join(" ", state().members()) + " "));
+        none -> printQuorum());
+    commands.add("-p --partition", "Print the connected members.", none -> printPartition());
     commands.add("-l --list", "Print all members and their states.", none -> printMembers());
     commands.add(
         "-R --remove NODE", "Delete a former member from the configuration.", this::delete);
@@ -60,20 +62,49 @@ public final class CrmNode extends Tool {
   }
 
   private void printName() {
-    output.line(
+    printName(
         call.process().variable("OCF_RESKEY_CRM_meta_on_node").orElseGet(() -> state().node()));
+  }
+
+  /** As in Pacemaker, the XML has no meaningful ID. */
+  private void printName(String name) {
+    output.line(name);
+    output.xml().add("node-info").set("nodeid", 0).set("uname", name);
+  }
+
+  private void printQuorum() {
+    boolean quorate = state().quorate();
+    output.line(quorate ? "1" : "0");
+    output.xml().add("cluster-info").set("quorum", quorate);
+  }
+
+  private void printPartition() {
+    Reply.State state = state();
+    output.line(String.join(" ", state.members()) + " ");
+    XmlNode nodes = output.xml().add("nodes");
+    KnownNode.members(state.cib()).stream()
+        .filter(node -> state.members().contains(node.name()))
+        .forEach(node -> addNode(nodes, node, "member"));
+  }
+
+  private static void addNode(XmlNode nodes, KnownNode node, String membership) {
+    nodes.add("node").set("id", node.id()).set("name", node.name()).set("state", membership);
   }
 
   private void printId() {
     Reply.State state = state();
-    output.line(find(state, node -> node.name().equals(state.node())).id());
+    String id = find(state, node -> node.name().equals(state.node())).id();
+    output.line(id);
+    output.xml().add("node-info").set("nodeid", id);
   }
 
   private void printMembers() {
     Reply.State state = state();
+    XmlNode nodes = output.xml().add("nodes");
     for (KnownNode node : KnownNode.members(state.cib())) {
-      boolean connected = state.members().contains(node.name());
-      output.line("%s %s %s", node.id(), node.name(), connected ? "member" : "lost");
+      String membership = state.members().contains(node.name()) ? "member" : "lost";
+      output.line("%s %s %s", node.id(), node.name(), membership);
+      addNode(nodes, node, membership);
     }
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.tools.monitor;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.admin.status.FencingSection;
 import io.rulemaker.admin.status.StatusPage;
 import io.rulemaker.admin.status.StatusView;
@@ -188,7 +189,7 @@ public final class CrmMon extends Tool {
     StringBuilder text = new StringBuilder();
     XmlNode xml = legacyXml ? legacyRoot() : output.xml();
     Times times = output.times();
-    if (!isOnFile()) {
+    if (!isOnFile() && !PacemakerRelease.isVersion3()) {
       String now = times.iso(status.cluster().now);
       text.append("Status of pacemakerd: 'Pacemaker is running' (last updated " + now + ")\n");
       xml.add("pacemakerd")

@@ -8,6 +8,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.tools.common.Agents;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolOutput;
@@ -115,7 +116,10 @@ final class AgentCatalog {
 
   void metadata(String specification) {
     if (specification.startsWith("stonith:")) {
-      request.call.process().requireOwnProcess(); // Not every fence_* program is an agent.
+      request.call.process().requireOwnProcessUnlessRoot();
+      if (!FenceAgents.isName(specification.substring("stonith:".length()))) {
+        request.call.process().requireOwnProcess(); // Not every fence_* program is an agent.
+      }
     }
     String[] parts = specification.split(":", specification.startsWith("ocf:") ? 3 : 2);
     if (parts.length < (parts[0].equals("ocf") ? 3 : 2)) {
@@ -141,7 +145,7 @@ final class AgentCatalog {
               Agents.withLifecycleActions(
                   ask(
                       specification,
-                      List.of(AgentSettings.FENCE_AGENTS + "/" + type, "-o", "metadata")));
+                      FenceAgents.metadataCommand(AgentSettings.FENCE_AGENTS, type)));
           default -> serviceMetadata(type);
         };
     output.print(text.endsWith("\n") ? text : text + "\n");

@@ -21,10 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads, sets and deletes one parameter, meta-attribute or utilization value. */
+/** Reads, sets and deletes one parameter, meta-attribute, utilization value or XML attribute. */
 final class Attributes {
   static final String PARAMETERS = "instance_attributes";
   static final String META = "meta_attributes";
+
+  /** Selects the attributes of the resource's own element instead of a set. */
+  static final String ELEMENT = "element";
 
   private final Request request;
   private final ResourceOptions options;
@@ -58,6 +61,9 @@ final class Attributes {
       return Parameters.of(request.cluster(), resource, node).get(name);
     }
     Element definition = resource.config.definition();
+    if (options.setTag.equals(ELEMENT)) {
+      return definition.get(name);
+    }
     if (options.setTag.equals(META)) {
       // A clone instance also carries default values for these limits, which must not be reported
       // as configured.
@@ -75,6 +81,11 @@ final class Attributes {
     Resource resource = request.resource();
     if (value == null || value.isEmpty()) {
       throw ExitStatus.USAGE.exception("You need to supply a value with the -v option");
+    }
+    if (options.setTag.equals(ELEMENT)) {
+      setXmlAttribute(resource, value);
+      request.inform("Set attribute: name=%s value=%s", name, value);
+      return;
     }
     if (options.recursive) {
       request.call.process().requireOwnProcess();
@@ -133,8 +144,22 @@ final class Attributes {
         value);
   }
 
+  /** Sets an attribute of the resource's element, or removes it if the value is null. */
+  private void setXmlAttribute(Resource resource, String value) {
+    request.edit(
+        configuration ->
+            Request.definition(configuration, Request.configuredId(resource))
+                .orElseThrow(() -> Request.failure(ExitStatus.NOSUCH))
+                .set(name, value));
+  }
+
   void delete() {
     Resource resource = request.resource();
+    if (options.setTag.equals(ELEMENT)) {
+      setXmlAttribute(resource, null);
+      request.inform("Deleted attribute: %s", name);
+      return;
+    }
     reportDuplicates(resource);
     String owner = owners(resource, "delete").get(0);
     Element pair = unique(owner).orElse(null);

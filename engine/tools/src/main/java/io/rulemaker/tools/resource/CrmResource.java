@@ -1,6 +1,8 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OptionMetadata;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
@@ -64,6 +66,22 @@ public final class CrmResource extends Tool {
     }
   }
 
+  private static OptionMetadata optionList(String name) {
+    return switch (name) {
+      case "primitive" ->
+          new OptionMetadata(
+              "primitive-meta", "Meta-attributes of primitives", OptionGroup.PRIMITIVE.options());
+      case "fencing" ->
+          new OptionMetadata(
+              "fence-attributes",
+              "Parameters of every fence device",
+              OptionGroup.FENCING.options());
+      default ->
+          throw ExitStatus.USAGE.exception(
+              "Invalid --list-options value '%s': expected primitive or fencing", name);
+    };
+  }
+
   private void execute(Mode mode, String argument) {
     checkUsage(mode);
     Request request = new Request(call, output, options, mode);
@@ -74,6 +92,7 @@ public final class CrmResource extends Tool {
       case LOCATE -> new Listings(request).locate();
       case ACTIVE_OPERATIONS, ALL_OPERATIONS ->
           new OperationListing(request).print(mode == Mode.ACTIVE_OPERATIONS);
+      case OPTIONS -> optionList(argument).print(output, options.all);
       case STANDARDS -> new AgentCatalog(request).standards();
       case PROVIDERS, ALTERNATIVES -> new AgentCatalog(request).providers(argument);
       case AGENTS -> new AgentCatalog(request).agents(argument);

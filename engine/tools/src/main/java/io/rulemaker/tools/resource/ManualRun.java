@@ -80,7 +80,12 @@ final class ManualRun {
   }
 
   void run() {
-    request.call.process().requireOwnProcess();
+    if (mode == Mode.VALIDATE && options.namesAgent() && options.timeout == null) {
+      // pcs makes this call for each new resource. The default timeout bounds its duration.
+      request.call.process().requireOwnProcessUnlessRoot();
+    } else {
+      request.call.process().requireOwnProcess();
+    }
     if (level != null && !level.matches("\\d+")) {
       throw ExitStatus.USAGE.exception("Invalid check level setting: %s", level);
     }

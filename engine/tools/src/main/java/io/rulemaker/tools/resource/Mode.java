@@ -7,6 +7,9 @@ enum Mode {
   ACTIVE_OPERATIONS(
       "-O --list-operations", "Show the operations since each resource was last started."),
   ALL_OPERATIONS("-o --list-all-operations", "Show all recorded operations."),
+  OPTIONS(
+      "--list-options primitive|fencing",
+      "Describe the meta-attributes of primitives, or the parameters of every fence device."),
   STANDARDS("--list-standards", "Show the agent standards."),
   PROVIDERS("--list-ocf-providers", "Show the installed OCF providers."),
   AGENTS("--list-agents STANDARD[:PROVIDER]", "Show the installed agents."),

@@ -41,6 +41,11 @@ final class ResourceOptions {
   boolean force;
 
   @Option(
+      names = "--all",
+      description = "With --list-options, also print the advanced options. XML always has them.")
+  boolean all;
+
+  @Option(
       names = "--recursive",
       description =
           "With --constraints or --set-parameter --meta, also include colocated resources.")
@@ -150,6 +155,13 @@ final class ResourceOptions {
       description = "Get, set or delete a utilization attribute instead of a parameter.")
   void utilization(boolean selected) {
     setTag = selected ? "utilization" : setTag;
+  }
+
+  @Option(
+      names = "--element",
+      description = "Get, set or delete an XML attribute of the resource instead of a parameter.")
+  void element(boolean selected) {
+    setTag = selected ? Attributes.ELEMENT : setTag;
   }
 
   boolean namesAgent() {

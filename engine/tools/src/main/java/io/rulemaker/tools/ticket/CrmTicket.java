@@ -1,9 +1,11 @@
 package io.rulemaker.tools.ticket;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Retry;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
@@ -17,6 +19,8 @@ import picocli.CommandLine.Option;
 /** {@code crm_ticket}: reads and changes the tickets of this site. */
 @CommandLine.Command(description = "Read and change the tickets of this site.")
 public final class CrmTicket extends Tool {
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
+
   private static final String GRANT_WARNING =
       """
       This command cannot help you verify whether '%1$s' has been already granted elsewhere.
@@ -79,20 +83,9 @@ public final class CrmTicket extends Tool {
         "Print the state and attributes of tickets.",
         none -> list(id -> tickets.describe(id, true)));
     commands.add("-w --raw", "Print the IDs of tickets.", none -> list(id -> id));
+    commands.add("-q --query-xml", "Print the ticket state as XML.", none -> printStates());
     commands.add(
-        "-q --query-xml",
-        "Print the ticket state as XML.",
-        none ->
-            printXml(
-                "State",
-                ticket == null
-                    ? cib.childrenOf("status", "tickets")
-                    : TicketView.states(cib, ticket),
-                "query ticket XML"));
-    commands.add(
-        "-c --constraints",
-        "Print the ticket constraints as XML.",
-        none -> printXml("Constraints", tickets.constraints(ticket), "show ticket constraints"));
+        "-c --constraints", "Print the ticket constraints as XML.", none -> printConstraints());
     commands.add(
         "-G --get-attr NAME", "Print the value of this ticket attribute.", this::printAttribute);
     commands.add("-C --cleanup", "Delete the ticket's state from the CIB.", none -> removeState());
@@ -125,7 +118,34 @@ public final class CrmTicket extends Tool {
     if (ticket != null) {
       tickets.require(ticket);
     }
-    (ticket == null ? tickets.ids() : List.of(ticket)).forEach(id -> output.line(line.apply(id)));
+    List<String> ids = ticket == null ? tickets.ids() : List.of(ticket);
+    ids.forEach(id -> output.line(line.apply(id)));
+    if (!ids.isEmpty()) {
+      XmlNode all = output.xml().add("tickets");
+      ids.forEach(id -> all.add(tickets.xml(id)));
+    }
+  }
+
+  private void printStates() {
+    List<Element> states = TicketView.states(cib, ticket);
+    printXml(
+        "State", ticket == null ? cib.childrenOf("status", "tickets") : states, "query ticket XML");
+    XmlNode all = output.xml().add("tickets");
+    states.forEach(state -> state.forEachAttribute(all.add("ticket")::set));
+  }
+
+  private void printConstraints() {
+    List<Element> constraints = tickets.constraints(ticket);
+    printXml("Constraints", constraints, "show ticket constraints");
+    XmlNode all = output.xml().add("tickets");
+    XmlNode resources = output.xml().add("resources");
+    for (Element constraint : constraints) {
+      XmlNode entry = all.add("ticket").set("id", constraint.get("ticket"));
+      entry.add("constraints").add(XmlNode.of(constraint));
+      if (constraint.has("rsc")) {
+        resources.add("resource").set("id", constraint.get("rsc"));
+      }
+    }
   }
 
   private void printXml(String title, List<Element> matches, String purpose) {
@@ -144,6 +164,8 @@ public final class CrmTicket extends Tool {
       throw ExitStatus.NOSUCH.silentException();
     }
     output.line(value);
+    XmlNode entry = output.xml().add("tickets").add("ticket").set("id", ticket);
+    entry.add("attribute").set("name", name).set("value", value);
   }
 
   private void modify(TicketUpdate update) {
@@ -160,7 +182,7 @@ public final class CrmTicket extends Tool {
       tickets.require(ticket);
     }
     if (tickets.isGranted(ticket) && !force) {
-      output.line(REVOKE_WARNING, ticket);
+      warn(REVOKE_WARNING);
       throw ExitStatus.INSUFFICIENT_PRIV.silentException();
     }
     if (!TicketView.states(cib, ticket).isEmpty()) {
@@ -194,8 +216,17 @@ public final class CrmTicket extends Tool {
 
   private void requireForce(String warning) {
     if (!force) {
-      output.line(warning, ticket);
-      throw ExitStatus.INSUFFICIENT_PRIV.exception("Ticket modification not allowed");
+      warn(warning);
+      ExitStatus status =
+          PacemakerRelease.isVersion3() ? ExitStatus.UNSAFE : ExitStatus.INSUFFICIENT_PRIV;
+      throw status.exception("Ticket modification not allowed");
+    }
+  }
+
+  private void warn(String warning) {
+    output.line(warning, ticket);
+    if (output.isXml()) {
+      output.error(warning.formatted(ticket));
     }
   }
 }

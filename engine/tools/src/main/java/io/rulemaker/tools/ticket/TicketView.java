@@ -1,6 +1,7 @@
 package io.rulemaker.tools.ticket;
 
 import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.HashOrder;
@@ -81,8 +82,29 @@ final class TicketView {
         : line;
   }
 
+  /** Returns the element that describes a ticket in an XML result. */
+  XmlNode xml(String id) {
+    Map<String, String> state = attributes(id);
+    XmlNode ticket =
+        new XmlNode("ticket")
+            .set("id", id)
+            .set("status", isGranted(id) ? "granted" : "revoked")
+            .set("standby", Booleans.isTrue(state.get("standby")));
+    if (state.containsKey("last-granted")) {
+      ticket.set("last-granted", formatted("last-granted", state.get("last-granted"), ""));
+    }
+    HashOrder.ofTickets(state.keySet()).stream()
+        .filter(name -> !TIMES.contains(name) && !name.matches("status|standby"))
+        .forEach(name -> ticket.set(name, state.get(name)));
+    return ticket;
+  }
+
   private String pair(String name, String value) {
+    return name + "=" + formatted(name, value, "'");
+  }
+
+  private String formatted(String name, String value, String quote) {
     boolean isTime = TIMES.contains(name) && value.matches("-?\\d{1,12}");
-    return name + "=" + (isTime ? "'" + times.calendar(Long.parseLong(value)) + "'" : value);
+    return isTime ? quote + times.calendar(Long.parseLong(value)) + quote : value;
   }
 }

@@ -10,7 +10,6 @@ import com.thaiopensource.util.PropertyMapBuilder;
 import com.thaiopensource.validate.ValidateProperty;
 import com.thaiopensource.validate.ValidationDriver;
 import com.thaiopensource.xml.sax.ErrorHandlerImpl;
-import io.rulemaker.tools.common.Tool;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -40,6 +39,9 @@ import org.xml.sax.SAXException;
 @Tag("system")
 class DifferentialTest {
 
+  /** The release whose wording the tools follow, even if they announce a newer one. */
+  private static final String COMPARED_VERSION = "2.1.5";
+
   private static final String API_SCHEMA = "/usr/share/pacemaker/api/api-result.rng";
 
   private static final StringWriter violations = new StringWriter();
@@ -57,11 +59,8 @@ class DifferentialTest {
         "Pacemaker's tools are not installed (package pacemaker-cli-utils)");
     Case version = new Case("version", "cibadmin --version", List.of(), null);
     assumeTrue(
-        Implementation.PACEMAKER
-            .run(version, scratch)
-            .transcript()
-            .contains(Tool.PACEMAKER_VERSION),
-        "The installed Pacemaker is not version " + Tool.PACEMAKER_VERSION);
+        Implementation.PACEMAKER.run(version, scratch).transcript().contains(COMPARED_VERSION),
+        "The installed Pacemaker is not version " + COMPARED_VERSION);
     PropertyMapBuilder properties = new PropertyMapBuilder();
     properties.put(ValidateProperty.ERROR_HANDLER, new ErrorHandlerImpl(violations));
     schema = new ValidationDriver(properties.toPropertyMap());

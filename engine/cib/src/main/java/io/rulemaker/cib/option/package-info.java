@@ -1,0 +1,2 @@
+/** The table of all options: their names, aliases, types, defaults and descriptions. */
+package io.rulemaker.cib.option;
