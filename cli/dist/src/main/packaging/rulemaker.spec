@@ -62,5 +62,7 @@ done
 %dir /var/cache/rulemaker
 
 %files commands
+/lib/systemd/system/pacemaker.service
+/lib/systemd/system/rulemaker.service.d
 /usr/sbin/*
 /usr/libexec/pacemaker
