@@ -2,11 +2,27 @@ package io.rulemaker.cib;
 
 import java.util.List;
 
-/** Converts the lifetime of a location constraint to a condition of each of its rules (CF-15). */
+/** Rewrites the forms of a location constraint that schema 4.0 forbids (CF-15). */
 record LocationUpgrade(Element configuration, UpgradeIdGenerator ids) {
   private static final List<String> TOP_LEVEL_ATTRIBUTES =
       List.of("score", "score-attribute", "role");
 
+  /** Moves each rule after the first of a constraint to a constraint of its own. */
+  void splitRules() {
+    for (Element location : configuration.childrenOf("constraints", "rsc_location")) {
+      for (Element rule : location.children("rule").stream().skip(1).toList()) {
+        Element own = location.copyWithoutChildren().set("id", ids.of(location.id()));
+        for (Element set : location.children("resource_set")) {
+          own.add(set.copy().set("id", set.has("id") ? ids.of(set.id()) : null));
+        }
+        rule.detach();
+        own.add(rule);
+        location.parent().add(own);
+      }
+    }
+  }
+
+  /** Converts the lifetime of a constraint to a condition of each of its rules. */
   void apply() {
     for (Element location : configuration.childrenOf("constraints", "rsc_location")) {
       Element lifetime = location.child("lifetime");

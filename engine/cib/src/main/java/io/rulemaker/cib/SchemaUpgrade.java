@@ -57,6 +57,19 @@ public final class SchemaUpgrade {
   }
 
   /**
+   * Like {@link #translate}, but also rewrites the syntax that the cluster reads and that only
+   * schema 4.0 forbids: several rules in a location constraint, and options without a value.
+   */
+  public static void conformToSeries4(Element configuration) {
+    translate(configuration);
+    new LocationUpgrade(configuration, new UpgradeIdGenerator(configuration)).splitRules();
+    configuration.descendants("nvpair").stream()
+        .filter(pair -> !pair.has("value") && !pair.has("id-ref"))
+        .toList()
+        .forEach(Element::detach);
+  }
+
+  /**
    * Rewrites the syntax that the 3.x schemas no longer allow. Does not change the schema name.
    *
    * @param notices receives a line for each setting that is removed because it has no equivalent

@@ -112,7 +112,7 @@ public final class CibSchema {
     cib.set("validate-with", LATEST).set("crm_feature_set", FEATURE_SET);
     if (PacemakerRelease.isVersion3()) {
       // The cluster stores the 3.x syntax that clients have written, which the schema forbids.
-      SchemaUpgrade.translate(cib.child("configuration"));
+      SchemaUpgrade.conformToSeries4(cib.child("configuration"));
     }
     CibVersion.of(cib).writeTo(cib);
     CibDocument.REQUIRED_SECTIONS.forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);

@@ -89,7 +89,7 @@ record FileStore(CibFile file) implements CibStore {
             throw ExitStatus.CONFIG.exception(e.getMessage());
           }
           if (PacemakerRelease.isVersion3()) {
-            SchemaUpgrade.translate(cib.child("configuration"));
+            SchemaUpgrade.conformToSeries4(cib.child("configuration"));
           }
           new CibVersion(CibVersion.of(cib).adminEpoch() + 1, 1, 1).writeTo(cib);
           return cib.set("validate-with", CibSchema.LATEST);
