@@ -2,6 +2,7 @@ package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rulemaker.harness.lab.DebianRoot;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -44,17 +45,32 @@ final class BareHosts {
 
   /** Creates a lab and boots its hosts with systemd, hiding Java and the source checkout. */
   static Lab boot(String name, List<LabHost> hosts) throws LabException, IOException {
+    return boot(plan(name, hosts));
+  }
+
+  /** Like {@link #boot(String, List)}, for hosts that run Debian 13. */
+  static Lab bootDebian13(String name, List<LabHost> hosts) throws LabException, IOException {
+    assumeTrue(
+        DebianRoot.unmetRequirement().isEmpty(), () -> DebianRoot.unmetRequirement().orElseThrow());
+    return boot(plan(name, hosts).withRoot(DebianRoot.build(13)));
+  }
+
+  private static LabPlan plan(String name, List<LabHost> hosts) {
+    return LabPlan.temporary(name, hosts, DISK_MEGABYTES, List.of("/bin/false"));
+  }
+
+  private static Lab boot(LabPlan plan) throws LabException, IOException {
     assumeTrue(
         LabRequirements.unmetRequirement().isEmpty(),
         () -> LabRequirements.unmetRequirement().orElseThrow());
     Lab.removeAbandoned();
-    Lab lab = Lab.create(LabPlan.temporary(name, hosts, DISK_MEGABYTES, List.of("/bin/false")));
+    Lab lab = Lab.create(plan);
     String hidden =
         Stream.of(System.getProperty("java.home"), Path.of("..").toRealPath().toString())
             .map(directory -> "mount -t tmpfs none " + directory)
             .collect(Collectors.joining("; "));
     try {
-      for (LabHost host : hosts) {
+      for (LabHost host : plan.hosts()) {
         lab.script(host.name(), "rm -r /usr/local/bin/rulemaker /etc/rulemaker /var/*/rulemaker");
         lab.useSystemd(host.name());
         lab.script(host.name(), hidden + "; ! java -version");
@@ -87,7 +103,7 @@ final class BareHosts {
           host.name(),
           """
           rm -f /usr/sbin/policy-rc.d /etc/apt/apt.conf.d/docker-clean
-          cp /shared/debs/*.deb /var/cache/apt/archives
+          find /shared/debs -name '*.deb' -exec cp -t /var/cache/apt/archives {} +
           ln -s /shared/rulemaker_*.deb /root
           """);
     }

@@ -49,6 +49,15 @@ class GuidesLabTest {
   }
 
   @Test
+  void firstTutorialSucceedsOnDebian13() throws LabException, IOException {
+    List<HostCommand> commands =
+        DocumentedCommands.of(Path.of("..", "docs", "tutorials", "first-cluster.md"));
+    lab = BareHosts.bootDebian13("guides", hostsOf(commands));
+    BareHosts.offerPackages(lab, List.of()); // The hosts already have the web server.
+    run(commands);
+  }
+
+  @Test
   void readmeCommandsSucceed() throws LabException, IOException {
     List<HostCommand> commands = new ArrayList<>();
     for (String host : List.of("n1", "n2", "n3")) {
@@ -58,18 +67,24 @@ class GuidesLabTest {
     follow(commands);
   }
 
-  /** Boots the hosts that the commands name, with addresses from 10.0.0.1 in alphabetical order. */
-  private void boot(List<HostCommand> commands) throws LabException, IOException {
+  /**
+   * Returns the hosts that the commands name, with addresses from 10.0.0.1 in alphabetical order.
+   */
+  private static List<LabHost> hostsOf(List<HostCommand> commands) {
     List<LabHost> hosts = new ArrayList<>();
     for (String name : commands.stream().map(HostCommand::host).distinct().sorted().toList()) {
       hosts.add(new LabHost(name, "10.0.0." + (hosts.size() + 1)));
     }
-    lab = BareHosts.boot("guides", hosts);
-    BareHosts.offerPackages(lab, List.of("apache2", "apache2-bin"));
+    return hosts;
   }
 
   private void follow(List<HostCommand> commands) throws LabException, IOException {
-    boot(commands);
+    lab = BareHosts.boot("guides", hostsOf(commands));
+    BareHosts.offerPackages(lab, List.of("apache2", "apache2-bin"));
+    run(commands);
+  }
+
+  private void run(List<HostCommand> commands) throws LabException, IOException {
     try (AddressMonitor watch = new AddressMonitor(lab, ADDRESS)) {
       LabTerminal terminal = new LabTerminal(lab);
       int powerEvents = lab.powerLog().size();
