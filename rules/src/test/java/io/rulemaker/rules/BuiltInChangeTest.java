@@ -258,9 +258,9 @@ class BuiltInChangeTest {
                 + " then insertLogical( new Stickiness( $r, $n, $s + 1, \"x\" ) ); end",
             "may never terminate"),
         Arguments.of(
-            "package io.rulemaker.policies.place; rule \"x\" when RecordedLock()"
+            "package io.rulemaker.policies.place; rule \"x\" when RecordedLocks()"
                 + " then insertLogical( new HealthTolerated( \"n1\" ) ); end",
-            "add import io.rulemaker.rules.place.RecordedLock;"),
+            "unknown fact type 'RecordedLocks'"),
         Arguments.of(
             place
                 + "rule \"loss-policy=stop stops the resource when its ticket is lost\" enabled false when then end",
