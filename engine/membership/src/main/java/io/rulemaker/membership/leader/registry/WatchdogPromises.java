@@ -37,6 +37,8 @@ public final class WatchdogPromises {
   private final NodeRegistry registry;
 
   /** The members whose missing watchdog promise has already been reported to the operator. */
+  private final Map<String, Long> missingSinceMs = new HashMap<>();
+
   private final Set<String> reportedMissing = new HashSet<>();
 
   /** The instance of each member that last made or declined a promise in this term. */
@@ -132,10 +134,17 @@ public final class WatchdogPromises {
     }
   }
 
+  /** A member arms its watchdog only after it has received the setting. */
+  private boolean hasHadTimeToArm(String node) {
+    long sinceMs = missingSinceMs.computeIfAbsent(node, any -> self.nowMs());
+    return watchdog.canBothBeQuorate() || self.nowMs() - sinceMs >= self.leaseMs();
+  }
+
   private boolean recordPromise(String node, String instance, long deviceMs) {
     if (deviceMs > 0 || !watchdog.isReliedUpon()) {
+      missingSinceMs.remove(node);
       reportedMissing.remove(node);
-    } else if (reportedMissing.add(node)) {
+    } else if (hasHadTimeToArm(node) && reportedMissing.add(node)) {
       control.note(
           watchdog.canBothBeQuorate()
               ? "stonith-watchdog-timeout has no effect with two_node, because both nodes would"
