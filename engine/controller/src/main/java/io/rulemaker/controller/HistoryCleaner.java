@@ -31,10 +31,13 @@ final class HistoryCleaner {
 
   /**
    * Clears history (L-39). The scheduler does not probe a resource that is no longer configured.
-   * The leader does, if a node still holds it.
+   * The leader does, if a node still holds it. On the two nodes of a running migration, only the
+   * failures are cleared: a new leader needs the other entries to complete the migration.
    */
   void clear(Event.HistoryCleared event) {
     List<String> ids = event.resource() == null ? null : primitives(event.resource());
+    List<RunningAction> migrations = RunningAction.pendingIn(cib);
+    migrations.removeIf(each -> each.peer() == null);
     for (NodeState state : status.nodeStates()) {
       if (appliesTo(event, state)) {
         for (OperationHistory history : state.histories()) {
@@ -44,7 +47,8 @@ final class HistoryCleaner {
             continue;
           }
           if (isConfigured(id)) {
-            status.clearOperationHistory(state, id);
+            boolean migrates = migrations.stream().anyMatch(each -> concerns(each, id, state));
+            status.clearOperationHistory(state, id, entry -> migrates && !isFailure(entry, id));
           } else {
             status.removeResourceHistory(state, id);
           }
@@ -106,6 +110,17 @@ final class HistoryCleaner {
     }
   }
 
+  private static boolean concerns(RunningAction migration, String id, NodeState state) {
+    return migration.primitive().equals(stripInstanceNumber(id))
+        && migration.involves(state.name());
+  }
+
+  private static boolean isFailure(HistoryEntry operation, String resource) {
+    return isFailedStopOrMigration(operation)
+        || operation.isMaskedProbe()
+        || operation.isLastFailureOf(resource);
+  }
+
   private static boolean isFailedStopOrMigration(HistoryEntry operation) {
     return Set.of(Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM).contains(operation.task())
         && operation.exitCode() != 0
@@ -118,11 +133,7 @@ final class HistoryCleaner {
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()
-            .anyMatch(
-                operation ->
-                    isFailedStopOrMigration(operation)
-                        || operation.isMaskedProbe()
-                        || operation.isLastFailureOf(resource));
+            .anyMatch(operation -> isFailure(operation, resource));
   }
 
   /** Returns the IDs of the primitives that make up a configured resource. */

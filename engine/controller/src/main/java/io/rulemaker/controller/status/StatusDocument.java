@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -222,7 +223,13 @@ public final class StatusDocument {
    * lrm_resource} element.
    */
   public void clearOperationHistory(NodeState nodeState, String resource) {
-    operations(nodeState, resource).forEach(HistoryEntry::remove);
+    clearOperationHistory(nodeState, resource, any -> false);
+  }
+
+  /** Removes a resource's operations on a node, except for the entries that are kept. */
+  public void clearOperationHistory(
+      NodeState nodeState, String resource, Predicate<HistoryEntry> kept) {
+    operations(nodeState, resource).stream().filter(kept.negate()).forEach(HistoryEntry::remove);
     unlock(nodeState, resource);
   }
 

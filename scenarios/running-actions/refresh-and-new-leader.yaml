@@ -1,0 +1,16 @@
+title: A new leader completes a migration whose history was refreshed
+cluster: |
+  node n1
+  node n2
+  node n3
+  primitive power stonith:fence_ipmilan
+  primitive guest VirtualDomain params config=/etc/guest.xml meta allow-migrate=true \
+    op monitor interval=10s op migrate_to timeout=600s op migrate_from timeout=600s
+  location guest-home guest 100: n3
+timing: {operation: 15s}
+steps:
+  - move: {resource: guest, to: n2}
+    during: {action: migrate_to guest, refresh: guest, node-lost: n1}
+    expect:
+      done: [migrate_from guest on n2, stop guest on n3]
+      not-done: [start guest]
