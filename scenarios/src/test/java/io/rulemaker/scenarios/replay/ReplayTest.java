@@ -63,6 +63,18 @@ class ReplayTest {
     assertFalse(text.contains("reserve guest"), text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "running-actions/move-cleared-during-migration.yaml, was active on several nodes",
+    "running-actions/source-fails-to-stop.yaml, was active on several nodes",
+    "watchdog/end-of-maintenance.yaml, has no armed watchdog"
+  })
+  void givesNoFalseAdvice(Path file, String advice) throws ScenarioException {
+    assertTrue(Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add)).passed());
+
+    assertEquals(List.of(), lines.stream().filter(line -> line.contains(advice)).toList());
+  }
+
   @Test
   void reportsUnmetExpectationWithLineNumber() throws ScenarioException, IOException {
     ReplayResult result = run("  - node-lost: n1\n    expect:\n      running: {db: n1}\n");

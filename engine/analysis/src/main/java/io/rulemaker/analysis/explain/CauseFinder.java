@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Observation.Departure;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
@@ -114,10 +115,18 @@ final class CauseFinder {
     // After a failed migration, either of its nodes may count as the current one.
     FailedMigration migration = resource.seen.failedMigration();
     Node node = migration == null ? current : migration.failedOn();
+    var bans = new BanExplainer(cluster);
+    Departure departure = resource.seen.unfinishedDeparture();
+    if (migration == null && departure != null && bans.lastFailure(resource, node).isEmpty()) {
+      node = departure.source();
+      if (bans.lastFailure(resource, node).isEmpty()) {
+        String route = "from " + node.name + " to " + departure.target();
+        return Factor.of(
+            Type.FAILURE, resource.id, "its live migration " + route + " was interrupted");
+      }
+    }
     return Factor.of(
-        Type.FAILURE,
-        resource.id,
-        "failed on " + node.name + new BanExplainer(cluster).lastFailure(resource, node));
+        Type.FAILURE, resource.id, "failed on " + node.name + bans.lastFailure(resource, node));
   }
 
   /** Returns the cause of the placement of a resource, regardless of its actions. */

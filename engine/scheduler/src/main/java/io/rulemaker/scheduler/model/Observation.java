@@ -51,6 +51,7 @@ public final class Observation {
   private Task pendingTask;
   private Node pendingNode;
   private FailedMigration failedMigration;
+  private Departure departure;
   private Lock lock;
   private long failureTimeoutMs;
 
@@ -183,6 +184,18 @@ public final class Observation {
   /** Returns the failed migration that still requires recovery, or null if there is none. */
   public FailedMigration failedMigration() {
     return failedMigration;
+  }
+
+  /** A successful {@code migrate_to}, after which the resource has not started on its source. */
+  public record Departure(Node source, String target) {}
+
+  /** Returns the live migration away from a node on which the resource is still active, or null. */
+  public Departure unfinishedDeparture() {
+    return departure != null && active.contains(departure.source()) ? departure : null;
+  }
+
+  public void setDeparture(Departure latest) {
+    departure = latest;
   }
 
   public void setFailedMigration(FailedMigration migration) {

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Observation.Departure;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
@@ -76,6 +77,9 @@ final class MigrationHistory {
     if (route == null || isFinishedCloneMigration(history.resource, route, departure)) {
       return;
     }
+    if (!hasLeftSource(history, departure)) {
+      history.resource.seen.setDeparture(new Departure(history.node, route.target));
+    }
     if (isInterruptedCloneMigration(history.resource, route, departure)) {
       history.setRole(Role.STARTED);
       disallowMigration(history);
@@ -85,8 +89,11 @@ final class MigrationHistory {
     OperationEntry arrival = index.only(id, route.target, route::isArrival);
     // Under its own ID, an anonymous instance would never be found to have moved on (ST-37c).
     String sourceId = cluster.options().isRulemakerCluster() ? history.resource.historyId() : id;
-    boolean sourceChanged = hasStateChangedSince(sourceId, route.source, departure);
     boolean targetChanged = hasNewerState(id, route.target, arrival == null ? departure : arrival);
+    boolean arrived = arrival != null && arrival.ended(ExitCode.OK) && !targetChanged;
+    boolean sourceChanged =
+        hasStateChangedSince(sourceId, route.source, departure)
+            && !(arrived && isOnlyStopPending(history, departure));
     if (sourceChanged && (arrival != null || targetChanged)) {
       return;
     }
@@ -124,6 +131,29 @@ final class MigrationHistory {
     } else if (!sourceChanged) {
       disallowMigration(history);
     }
+  }
+
+  /** Returns whether the resource has since been stopped, activated or probed on its source. */
+  private boolean hasLeftSource(ResourceHistory history, OperationEntry departure) {
+    return index.operations(history.resource.historyId(), history.node.name).stream()
+        .filter(
+            e ->
+                e.is(Task.STOP)
+                    ? e.ended(ExitCode.OK)
+                    : e.is(Task.START) || e.is(Task.MIGRATE_FROM) || e.probe())
+        .anyMatch(e -> OperationOrder.newer(e, departure));
+  }
+
+  /**
+   * Returns whether the stop that ends a migration is in progress on its source (ST-37d). Another
+   * instance of a clone may have run there in the meantime.
+   */
+  private boolean isOnlyStopPending(ResourceHistory history, OperationEntry departure) {
+    return cluster.options().isRulemakerCluster()
+        && history.resource.enclosingClone() == null
+        && index.operations(history.resource.id, history.node.name).stream()
+            .filter(e -> STATE_CHANGES.contains(e.task()) && OperationOrder.newer(e, departure))
+            .allMatch(e -> e.is(Task.STOP) && e.pending());
   }
 
   /**

@@ -47,7 +47,10 @@ public final class OperatorHints {
 
   private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
     boolean migrates =
-        resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
+        resource.migrationTarget() != null
+            || !resource.seen.danglingSources.isEmpty()
+            || (resource.seen.unfinishedDeparture() != null
+                && resource.seen.failedMigration() == null);
     // Skip leftover instances of a deleted clone. Also skip fence devices, which may be in use on a
     // new node before their previous node is fenced.
     if (resource.seen.activeOn.size() < 2
