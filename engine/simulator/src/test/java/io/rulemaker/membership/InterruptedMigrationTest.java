@@ -168,7 +168,6 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertRunsOn("c");
   }
 
-  /** The promotion replaces the history entry of the start that followed the migration. */
   @Test
   void cloneInstanceReturnsToItsSourceOnceAfterTheTargetIsLost() {
     String clone =
@@ -190,6 +189,30 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
         List.of("start"), tasksOn("b").stream().filter(it -> !it.equals("monitor")).toList());
   }
 
+  @Test
+  void cloneInstanceIsPromotedOnceOnItsSourceAfterTheTargetIsLost() {
+    String clone =
+        """
+        primitive db Dummy meta allow-migrate=true
+        clone dbs db meta clone-max=1
+        location second dbs 50: b
+        """;
+    start(clone);
+    configure(clone + "location home dbs 100: c\n");
+    cluster.machine("c").powerOff();
+    cluster.run(30_000);
+    cluster.performed.clear();
+
+    configure(
+        clone.replace("clone-max=1", "clone-max=1 promotable=true")
+            + "location primary dbs rule $role=Promoted 100: defined #uname\n");
+    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+
+    assertEquals(Set.of("b"), cluster.virtual.actualState().promotedNodesOf("db"));
+    assertFalse(tasksOn("b").contains("stop"));
+  }
+
+  /** The promotion replaces the history entry of the start that followed the migration. */
   @Test
   void completedMigrationDoesNotRestartLaterCloneInstance() {
     start(migratableOn("c"));

@@ -152,7 +152,7 @@ final class MigrationHistory {
     return cluster.options().isRulemakerCluster()
         && history.resource.enclosingClone() == null
         && index.operations(history.resource.id, history.node.name).stream()
-            .filter(e -> STATE_CHANGES.contains(e.task()) && OperationOrder.newer(e, departure))
+            .filter(e -> changesState(e) && OperationOrder.newer(e, departure))
             .allMatch(e -> e.is(Task.STOP) && e.pending());
   }
 
@@ -276,8 +276,15 @@ final class MigrationHistory {
   /** Returns whether the resource was started, stopped or migrated after an operation. */
   private boolean hasStateChangedSince(String id, String node, OperationEntry since) {
     return index.operations(id, node).stream()
-        .filter(entry -> STATE_CHANGES.contains(entry.task()) && entry.xml() != since.xml())
+        .filter(entry -> changesState(entry) && entry.xml() != since.xml())
         .anyMatch(entry -> OperationOrder.newer(entry, since));
+  }
+
+  /** A promotion or demotion replaces the entry of the start that preceded it (ST-37c). */
+  private boolean changesState(OperationEntry entry) {
+    return STATE_CHANGES.contains(entry.task())
+        || (cluster.options().isRulemakerCluster()
+            && (entry.is(Task.PROMOTE) || entry.is(Task.DEMOTE)));
   }
 
   /** Returns whether the resource changed state or was found stopped after an operation. */
