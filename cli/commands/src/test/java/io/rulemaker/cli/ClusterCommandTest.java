@@ -346,6 +346,23 @@ class ClusterCommandTest {
   }
 
   @Test
+  void restoreWarnsAboutAnAddressThatTheHostLacks() throws Exception {
+    String archive = directory.resolve("backup.tar.gz").toString();
+    String data = directory.resolve("other").toString();
+    String[] init = {
+      "demo", "s1=127.0.0.1", "s2=203.0.113.2", "--node", "s1", "--data", data, "--force"
+    };
+    assertEquals(ExitCodes.OK, run("l1", "init", init), err::toString);
+    assertEquals(ExitCodes.OK, run("l1", "backup", archive), err::toString);
+    for (String node : List.of("s1", "s2")) {
+      run("l1", "destroy", "--yes");
+      assertEquals(ExitCodes.OK, run("l1", "restore", archive, "--node", node), err::toString);
+      boolean warned = err.toString().contains("'203.0.113.2' is not an address of this host");
+      assertEquals(node.equals("s2"), warned, err::toString);
+    }
+  }
+
+  @Test
   void inviteDerivesRoleFromArguments() {
     assertEquals(
         ExitCodes.OK, run("s1", "invite", "-n", "s2", "s3=127.0.0.3", "x1"), err::toString);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.controller.report.FailureForecast;
@@ -169,6 +170,25 @@ class FailureReportTest {
     assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
     FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness fails");
     assertEquals(List.of("web"), both.stopped());
+  }
+
+  @Test
+  void witnessWithoutVoteDoesNotHelpWhileAMemberIsDown() throws CibException {
+    String text = FENCED + "node n4\nproperty witness=w:7820\n";
+    Element cib = ClusterReader.parse(text, "test", Status.NODES_UP);
+    cib.findAll(each -> each.is("node_state") && "n4".equals(each.get("uname")))
+        .forEach(
+            each ->
+                each.set("in_ccm", "false")
+                    .set("crmd", "offline")
+                    .set("join", "down")
+                    .set("expected", "down"));
+
+    var report =
+        new FailureReport(
+            cib, 1_800_000_000L, PolicySet.builtIn(), new RuntimeFacts(0, 2_000, 5_000, null));
+
+    assertEquals(List.of("web"), of(report.singles(), "node n1 loses power").stopped());
   }
 
   @Test
