@@ -40,8 +40,7 @@ class LibraryTest {
   @ParameterizedTest
   @MethodSource("policies")
   void libraryPolicyPassesItsTestsAndScenario(Path directory) throws Exception {
-    UserPolicies user =
-        UserPolicies.compile(PolicySource.read(List.of(directory)));
+    UserPolicies user = UserPolicies.compile(PolicySource.read(List.of(directory)));
     assertEquals(List.of(), user.warnings());
     for (PolicyTestFile.Outcome outcome :
         new PolicyTestFile(directory.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
