@@ -143,8 +143,8 @@ final class CompareCommand implements Callable<Integer> {
     Path program = crmSimulate();
     try (ConfinedProgram confinement = new ConfinedProgram(List.of(program), TIMEOUT_SECONDS)) {
       // The extension tells crm_simulate whether the file is compressed.
-      Path copy = confinement.file(file.toString().endsWith(".bz2") ? "input.bz2" : "input.xml");
-      Files.copy(file, copy);
+      Path copy =
+          confinement.copy(file, file.toString().endsWith(".bz2") ? "input.bz2" : "input.xml");
       List<String> command = confinement.wrapper();
       command.addAll(List.of(program.toString(), "--run", "--xml-file", copy.toString()));
       ProcessBuilder builder =

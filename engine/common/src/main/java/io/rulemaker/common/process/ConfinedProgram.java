@@ -46,6 +46,11 @@ public final class ConfinedProgram implements AutoCloseable {
     return directory.file(name);
   }
 
+  /** Copies an input into the temporary directory of the program, and returns the copy. */
+  public Path copy(Path input, String name) throws IOException {
+    return Files.copy(input, file(name));
+  }
+
   /**
    * Returns the command that confines itself and executes its arguments, which begin with a path.
    */
