@@ -92,12 +92,17 @@ class MigrationReservationTest extends MutualExclusionSteps {
   @Test
   void probeBeforeTheArrivalDoesNotReleaseTheTarget() {
     beginMigration(OLD, "c");
-    cluster.machine("a").step(new MemberInput.Outranked("the test"));
+    // A leader probes the target only if it does not see the migration on a connected source.
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a"), List.of("b", "c", "x"));
     cluster.run(10_000);
-    submit(new Event.HistoryCleared("db", null, false));
+    submit(new Event.HistoryCleared("db", "c", false));
     assertTrue(calls.contains("monitor"), calls::toString);
     configure("");
     arriveAndLoseSource("c");
+    cluster.fencingWorks(true);
+    ask(new Command.FenceNow("a", "off"));
+    cluster.run(120_000);
 
     assertRunsOn();
   }
