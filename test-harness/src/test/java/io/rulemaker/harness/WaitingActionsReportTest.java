@@ -19,6 +19,7 @@ import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.RunningAction;
 import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.RecentCauses;
@@ -84,8 +85,7 @@ class WaitingActionsReportTest {
   @ParameterizedTest
   @CsvSource({
     "migrate_to, Migrate ( b -> c ), in progress: migrate_to of db on b",
-    "migrate_from, Migrate ( b -> c ), in progress: migrate_from of db on c",
-    "stop, Wait, undecided until stop of db on b ends"
+    "migrate_from, Migrate ( b -> c ), in progress: migrate_from of db on c"
   })
   void doesNotReportARunningMigrationAsNewWork(String step, String what, String remark)
       throws CibException {
@@ -102,6 +102,20 @@ class WaitingActionsReportTest {
     assertEquals(scheduled, WaitReasons.withoutRemarks(summary));
     assertEquals(
         RecentCauses.Explained.digestOf(scheduled), RecentCauses.Explained.digestOf(summary));
+  }
+
+  @Test
+  void plansNothingDuringTheStopThatEndsAMigration() throws CibException {
+    start(DB + APP + ORDER, "stop db");
+    configure(DB.replace(": b", ": c") + APP + ORDER);
+    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "unrelated", "1")));
+
+    assertEquals(
+        List.of("stop of db on b"),
+        RunningAction.pendingIn(state().cib()).stream().map(RunningAction::describe).toList());
+    assertEquals(List.of(), waiting(state()));
+    assertEquals(List.of(), summary);
+    assertEquals(List.of(), explainer().actionCauses());
   }
 
   @Test
