@@ -403,10 +403,10 @@ public sealed interface MemberMessage extends Message {
   record SnapshotProbeResponse(long term, long number) implements MemberMessage {}
 
   /**
-   * Carries a resource operation to a member.
+   * Carries a resource operation to a member or an executor.
    *
    * @param instance the service instance that the leader has admitted there. If it is null, the
-   *     member only reports the action as missed, unless it has received it before.
+   *     node only reports the action as missed, unless it has received it before.
    */
   record Dispatch(Effect.PerformOperation action, @Nullable String instance)
       implements MemberMessage {

@@ -44,7 +44,7 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation stop = x.dispatch("stop", "db");
     x.complete(stop, ExitCode.OK);
-    x.receive(stop);
+    x.dispatch(stop);
     x.probed().isolate().requestShutdown();
     assertTrue(x.left.clean(), x.left.reason());
   }
@@ -199,7 +199,7 @@ class ExecutorAloneTest {
     x.complete(earlier, ExitCode.NOT_RUNNING);
 
     x.permitLeave();
-    x.receive(
+    x.dispatch(
         new PerformOperation(
             new TransitionKey(9, 1, 0, "a"),
             LoneExecutor.TERM,

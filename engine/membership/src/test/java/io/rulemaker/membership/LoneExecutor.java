@@ -115,8 +115,12 @@ final class LoneExecutor {
             Map.of("promoted_max", "1"),
             20_000,
             0);
-    receive(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), TERM, "x", request));
+    dispatch(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), TERM, "x", request));
     return next();
+  }
+
+  void dispatch(PerformOperation action) {
+    receive(new MemberMessage.Dispatch(action, INSTANCE));
   }
 
   /** Removes and returns the next requested action. */

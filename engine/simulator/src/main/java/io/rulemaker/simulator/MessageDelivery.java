@@ -114,7 +114,7 @@ public final class MessageDelivery {
     Optional.ofNullable(suspended.remove(sender)).ifPresent(late -> late.forEach(Runnable::run));
   }
 
-  /** Returns the last retained operation that was sent to a member or an executor. */
+  /** Returns the last retained operation that was sent to a node. */
   public Optional<Message> lastOperation() {
     return sent.stream()
         .map(Dispatch::unwrap)

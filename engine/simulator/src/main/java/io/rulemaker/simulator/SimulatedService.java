@@ -322,7 +322,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void notifySent(Message message) {
-    // No member performs the action of a dispatch that names no instance.
+    // No node performs the action of a dispatch that names no instance.
     boolean recall = message instanceof Dispatch dispatch && dispatch.instance() == null;
     cluster.notifyWatchers(
         watcher -> watcher.sent(this, recall ? message : Dispatch.unwrap(message)));

@@ -62,6 +62,23 @@ class ExecutorNodeTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
+  /** Without a recall, a lost stop would time out, and the healthy executor would be fenced. */
+  @Test
+  void repeatsActionWhoseDispatchWasLost() {
+    ScriptedCluster cluster = cluster(true);
+    Machine source = host(cluster);
+    cluster.virtual.network().delivery().losesAll(MemberMessage.Dispatch.class);
+    cluster
+        .machine("a")
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged(source.name, "standby", "on")));
+    cluster.run(2_000);
+    assertEquals(source, host(cluster));
+    cluster.virtual.network().delivery().delivers(MemberMessage.Dispatch.class);
+    cluster.run(13_000);
+    assertEquals(other(cluster, source), host(cluster));
+    assertEquals(List.of(), cluster.fenced);
+  }
+
   private static Machine host(ScriptedCluster cluster) {
     return cluster.machine(cluster.nodesOf("db").iterator().next());
   }

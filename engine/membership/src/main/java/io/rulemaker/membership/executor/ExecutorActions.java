@@ -66,11 +66,16 @@ final class ExecutorActions {
         "an action belongs to the executor's highest term",
         action.term(),
         disk.promised());
-    if (received.isNew(action)) {
+    if (receive(action)) {
       pending.put(action.key().toString(), action);
       holdings.begin(action);
       out.add(new MemberOutput.Perform(action));
     }
+  }
+
+  /** Returns whether an action is new. Each is either performed or rejected, and only once. */
+  boolean receive(PerformOperation action) {
+    return received.isNew(action);
   }
 
   Holdings holdings() {

@@ -242,8 +242,8 @@ public final class ExecutorNode implements Participant {
       if (fenced.node().equals(settings.node()) && fenced.instance().equals(instance)) {
         leave(MemberOutput.Leave.FENCED);
       }
-    } else if (message instanceof PerformOperation action) {
-      handleAction(sender, action);
+    } else if (message instanceof MemberMessage.Dispatch dispatch) {
+      handleDispatch(sender, dispatch);
     } else if (!sender.equals(leader)) {
       return; // Accept responses only from the leader.
     } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
@@ -455,16 +455,17 @@ public final class ExecutorNode implements Participant {
   /**
    * Performs or rejects an action. Without a response, its sender would wait until it times out.
    */
-  private void handleAction(String sender, PerformOperation action) {
+  private void handleDispatch(String sender, MemberMessage.Dispatch dispatch) {
+    PerformOperation action = dispatch.action();
     if (action.term() < disk.durable().promised() && minorityLeaders.contains(sender)) {
       // The higher term tells the sender that this node follows another leader.
       out.send(sender, registration(disk.durable().promised()));
     } else if (acceptsLeaderTerm(action.term())
         && action.request().node().equals(settings.node())
         && !departing) {
-      if (sender.equals(leader)) {
+      if (sender.equals(leader) && instance.equals(dispatch.instance())) {
         resources.perform(action);
-      } else {
+      } else if (resources.receive(action)) {
         reports.add(action.finished(OperationResult.missed()), null, nowMs);
       }
     }

@@ -175,11 +175,10 @@ final class ActionDispatcher {
                 && mayStillArrive(Holder.connected(node, action.request().resource()))
             ? action.with(action.request().withMeta(OperationRequest.AWAITS_MIGRATION, "true"))
             : action;
-    if (!view.isMember(node)) {
-      out.send(node, forExecutor(sent));
-    } else if (!node.equals(self.name())) {
-      sentMs.put(sent, self.nowMs());
-      out.send(node, new Dispatch(sent, term.followers().instance(node)));
+    if (!node.equals(self.name())) {
+      PerformOperation visible = view.isMember(node) ? sent : forExecutor(sent);
+      sentMs.put(visible, self.nowMs());
+      out.send(node, new Dispatch(visible, term.followers().instance(node)));
     } else if (!localActions.perform(sent)) {
       Optional.of(action.finished(OperationResult.expired()))
           .filter(reservations::handleResult)
@@ -189,8 +188,8 @@ final class ActionDispatcher {
     guard.recordDispatch(node, sent);
   }
 
-  /** Asks a responsive member to reject the unanswered actions that it has never received. */
-  void recallLost(String node) {
+  /** Asks the followers to reject the unanswered actions that they have never received. */
+  void recallLost() {
     sentMs
         .keySet()
         .removeIf(
@@ -198,7 +197,8 @@ final class ActionDispatcher {
                 !control.controller().isAwaitingResult(action.key())
                     && !reservations.isPending(action.request()));
     for (Map.Entry<PerformOperation, Long> sent : sentMs.entrySet()) {
-      if (sent.getKey().node().equals(node) && self.nowMs() - sent.getValue() > RECALL_MS) {
+      String node = sent.getKey().node();
+      if (term.followers().has(node) && self.nowMs() - sent.getValue() > RECALL_MS) {
         sent.setValue(self.nowMs());
         out.send(node, new Dispatch(sent.getKey(), null));
       }

@@ -20,7 +20,6 @@ record HeartbeatResponseHandler(
     PolicySelector policies,
     Replication replication,
     ControlLoop loop,
-    ActionDispatcher dispatcher,
     Partition partition) {
 
   void handle(String sender, MemberMessage.HeartbeatResponse response) {
@@ -30,7 +29,6 @@ record HeartbeatResponseHandler(
       term.whenLeaseValid(LeaderWork.Update.REPLICATION);
     }
     readmitIfSafe(sender, response);
-    dispatcher.recallLost(sender);
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }

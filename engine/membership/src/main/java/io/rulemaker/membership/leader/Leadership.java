@@ -207,8 +207,8 @@ public record Leadership(
   }
 
   private void runPeriodicTasks() {
-
     broadcastHeartbeat();
+    dispatcher.recallLost();
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
     blockedChanges.check();
@@ -224,7 +224,6 @@ public record Leadership(
   }
 
   private void broadcastHeartbeat() {
-
     partition.dropUnresponsive();
     context.promises().applySettings();
     executors.inviteExecutors();

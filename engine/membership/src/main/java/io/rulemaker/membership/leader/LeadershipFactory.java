@@ -73,7 +73,6 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
             leader.policies(),
             replication,
             loop,
-            dispatcher,
             partition);
     var messages =
         new FollowerMessageHandler(
