@@ -158,7 +158,7 @@ public final class VirtualCluster {
 
   /** Confirms to the cluster that a machine is off, as an operator would. */
   public void confirmDown(String name) {
-    notifyWatchers(watcher -> watcher.fenced(name));
+    notifyWatchers(watcher -> watcher.confirming(name));
   }
 
   /** Removes a member, and reconfigures the executors whose node file lists no remaining member. */

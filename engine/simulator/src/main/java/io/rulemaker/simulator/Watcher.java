@@ -67,6 +67,11 @@ public interface Watcher {
   /** Called when the cluster receives confirmation that a machine is not running any resources. */
   default void fenced(String node) {}
 
+  /** Called before an operator confirms that a machine is off. The command may still be refused. */
+  default void confirming(String node) {
+    fenced(node);
+  }
+
   /** Called when a service has exited on its own. */
   default void left(String node, MemberOutput.Leave leave) {}
 

@@ -134,10 +134,15 @@ final class ElectionChecker implements Watcher {
   /** Checks that a follower does not desert a working leader for a candidate. */
   @Override
   public void wanted(String node, MemberOutput output) {
+    SimulatedService service = cluster.machine(node).service();
+    if (output instanceof MemberOutput.Store store) {
+      // A member that campaigns, because its leader is stalled, follows nobody.
+      following.computeIfPresent(
+          service, (key, last) -> store.document().promised() > last.term() ? null : last);
+    }
     if (!(output instanceof MemberOutput.Send send)) {
       return;
     }
-    SimulatedService service = cluster.machine(node).service();
     long nowMs = cluster.time().nowMs();
     if (send.message() instanceof MemberMessage.HeartbeatResponse response) {
       following.put(

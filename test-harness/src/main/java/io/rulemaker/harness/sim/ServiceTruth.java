@@ -9,6 +9,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
@@ -270,6 +271,10 @@ final class ServiceTruth implements Watcher {
     detectSilentFailures(node);
   }
 
+  /** The cluster learns of a confirmation only when the command reaches a leader. */
+  @Override
+  public void confirming(String node) {}
+
   /** Ends the time in which the cluster cannot know what a node that has left is running. */
   private void detectSilentFailures(String node) {
     if (departed.remove(node) && cluster.actualState().servicesOn(node).isEmpty()) {
@@ -316,6 +321,10 @@ final class ServiceTruth implements Watcher {
         && local.event() instanceof Event.OperationFinished end
         && end.request().is(Task.CANCEL)) {
       canceled.add(List.of(name(end.request()), node));
+    }
+    if (RunQueries.commandIn(input) instanceof Command.ConfirmDown confirmation
+        && cluster.machine(node).service().leads()) {
+      fenced(confirmation.node());
     }
     long nowMs = cluster.time().nowMs();
     Long beforeMs = lastStepMs.put(node, nowMs);
