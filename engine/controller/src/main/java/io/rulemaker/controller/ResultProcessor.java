@@ -85,16 +85,10 @@ final class ResultProcessor {
       }
       return;
     }
-    if (action.is(Task.DELETE) && hasRecordedFailure(request)) {
-      // The failure may be what keeps the resource stopped.
-      controller.requestDecision(
-          Trigger.routine(
-              "the failure of " + request.resource() + " on " + request.node() + " was cleared"));
-    }
     running.transition().records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
-    if (action.is(Task.CANCEL) && cib.operations(request).isEmpty()) {
-      // After a refresh, the monitor may have been the only evidence that the resource is active.
+    if ((action.is(Task.CANCEL) || action.is(Task.DELETE)) && cib.operations(request).isEmpty()) {
+      // The resource may need a probe, or a recorded failure may have kept it stopped.
       controller.requestDecision(
           Trigger.routine(request.resource() + " has no history on " + request.node()));
     }
@@ -133,11 +127,6 @@ final class ResultProcessor {
           .history()
           .operationFailed(request.resource(), request.node(), request.task(), failure);
     }
-  }
-
-  private boolean hasRecordedFailure(OperationRequest request) {
-    return cib.operations(request).stream()
-        .anyMatch(entry -> entry.isLastFailureOf(request.resource()));
   }
 
   /** Returns whether an operation was rejected without being run. */

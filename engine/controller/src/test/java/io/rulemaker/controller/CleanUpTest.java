@@ -186,6 +186,23 @@ class CleanUpTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
+  @Test
+  void probesNewAgentOnAllNodesAfterTheOldHistoryIsDeleted() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    configuration.child("resources").children("primitive").get(0).set("type", "Other");
+    step(new Event.ConfigurationChanged(configuration, "the type was changed", "the test"));
+    run();
+
+    for (NodeState node : NodeState.all(controller.cib())) {
+      assertEquals(
+          List.of("Other"),
+          node.histories().stream().map(history -> history.agent().type()).toList(),
+          node.name());
+    }
+  }
+
   /** Regression test: a rejected stop was permanently recorded as failed. */
   @Test
   void doesNotRecordRejectedActionAsFailure() {
