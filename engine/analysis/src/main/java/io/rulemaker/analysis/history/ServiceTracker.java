@@ -223,7 +223,9 @@ final class ServiceTracker {
 
   private void restore(Instance instance, State state, long sinceSeconds, long atMs) {
     if (state == RUNNING) {
-      retractAssumedOutage(instance, atMs);
+      // The history has whole seconds, and may have been dated by another clock.
+      long sinceMs = Math.max(sinceSeconds * 1000 + 999, states.seenMs(instance));
+      retractAssumedOutage(instance, Math.min(atMs, sinceMs));
       states.runningSince(instance, sinceSeconds, atMs);
     } else {
       states.unknown(instance, atMs, atMs);

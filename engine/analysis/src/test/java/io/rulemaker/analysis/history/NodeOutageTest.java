@@ -112,6 +112,29 @@ class NodeOutageTest extends TimelineScript {
   }
 
   @Test
+  void reportsNoOutageWhileHistoryShowsThatLostNodeRanService() {
+    webRunsOn("s2");
+    disableFencing();
+    loss(60_000, "s2");
+    operation(63_000, "start", "web", "s1", 0, 1_000);
+    joinWithEntry(70_000, "operation='monitor' last-rc-change='%d'".formatted(seconds(60_000)));
+
+    assertEquals(List.of(), outages());
+  }
+
+  @Test
+  void historyOfAStartDoesNotRetractTheOutageThatItEnded() {
+    webRunsOn("s1");
+    disableFencing();
+    loss(60_000, "s1");
+    operation(62_500, "start", "web", "s2", 0, 100);
+    newLeader(70_000, holder("s2"));
+    joinWithHistory(70_000, 62_500);
+
+    assertEquals(web("s1", "s2", 59_000, 60_000, 62_500), outages());
+  }
+
+  @Test
   void reportsNoOutageIfLostNodeRunsServiceBeforeItsRecoveryEnds() {
     webRunsOn("s1");
     disableFencing();
