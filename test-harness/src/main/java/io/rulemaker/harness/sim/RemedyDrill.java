@@ -29,18 +29,24 @@ import java.util.stream.Stream;
 final class RemedyDrill {
   private static final int TIMEOUT_SECONDS = 180;
 
+  /** How long the library policy {@code lost-node-grace-period} delays a fencing. */
+  private static final int GRACE_PERIOD_SECONDS = 120;
+
   private static final String RESOURCE = "drill";
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final RandomChoices random;
   private final Set<String> accepted = new TreeSet<>();
+  private final int timeoutSeconds;
   private SimulatedMachine target;
 
-  RemedyDrill(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
+  RemedyDrill(VirtualCluster cluster, SimulatedOperator operator, RunOptions options) {
     this.cluster = cluster;
     this.operator = operator;
-    this.random = random;
+    this.random = options.random("remedies");
+    boolean waits = "lost-node-grace-period".equals(options.get(RunOption.POLICY));
+    this.timeoutSeconds = TIMEOUT_SECONDS + (waits ? GRACE_PERIOD_SECONDS : 0);
   }
 
   /** Returns the names of the admin operations that the cluster has accepted. */
@@ -59,7 +65,6 @@ final class RemedyDrill {
                 RunOption.PCMK_REBOOT_RETRIES)
             .noneMatch(options::has)
         && "power".equals(options.get(RunOption.FENCE_DEVICE))
-        && !"lost-node-grace-period".equals(options.get(RunOption.POLICY))
         && !"INFINITY".equals(options.get(RunOption.STONITH_MAX_ATTEMPTS));
   }
 
@@ -196,7 +201,7 @@ final class RemedyDrill {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    for (int i = 0; i < TIMEOUT_SECONDS; i++) {
+    for (int i = 0; i < timeoutSeconds; i++) {
       cluster.pass(1_000);
       if (condition.getAsBoolean()) {
         return;

@@ -56,7 +56,7 @@ public final class SimulationRun {
     this.randomFaults = new RandomFaults(cluster, operator, truth, options.random("faults"));
     this.session = new OperatorSession(cluster, operator, randomFaults, options.random("session"));
     this.membership = new MembershipChanger(cluster, options.random("membership"));
-    this.remedies = new RemedyDrill(cluster, operator, options.random("remedies"));
+    this.remedies = new RemedyDrill(cluster, operator, options);
     this.diskLosses =
         new DiskLossFaults(cluster, operator, safety, randomFaults, options.random("disks"));
     this.downtime =

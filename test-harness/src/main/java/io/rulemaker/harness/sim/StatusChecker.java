@@ -6,9 +6,7 @@ import static io.rulemaker.harness.sim.ServiceTruth.State.UP;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.survive.ServiceLocations;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.https.Health;
@@ -146,17 +144,11 @@ final class StatusChecker {
             node.get("unknown").asBoolean()
                 || mentioned.contains(service + "@" + name)
                 || namesHolder(view, service, name);
-        if (!shown && !isAssumedDown(view.state().cib(), name) && was(UP, service, name, sinceMs)) {
+        if (!shown && was(UP, service, name, sinceMs)) {
           throw violation(view.state(), "status omits " + service + ", which runs on " + name);
         }
       }
     }
-  }
-
-  /** Returns whether the operator has requested that an unseen node counts as down. */
-  private static boolean isAssumedDown(Element cib, String node) {
-    return "false".equals(CibQueries.property(cib, "startup-fencing"))
-        && NodeState.of(cib, node).isExpectedDown();
   }
 
   /** Returns whether the status warns that a node may be running a service. */

@@ -8,12 +8,16 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.simulator.CibQueries;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -60,12 +64,19 @@ public record StatusView(Reply.State state, Cluster cluster) {
   public Uncertainty uncertainty() {
     Uncertainty recorded = uncertainty(state);
     Set<String> nodes = new TreeSet<>(recorded.nodes());
-    cluster.nodes.stream()
-        .filter(node -> !node.online() && (node.unclean() || node.pending()))
-        .forEach(node -> nodes.add(node.name));
     boolean live = !state.members().isEmpty();
+    cluster.nodes.stream()
+        .filter(node -> !node.online())
+        .filter(node -> node.unclean() || node.pending() || (live && isOnlyAssumedDown(node)))
+        .forEach(node -> nodes.add(node.name));
     return new Uncertainty(
         recorded.stale(), nodes, live ? HiddenFailure.in(cluster) : Set.of(), recorded.holders());
+  }
+
+  private boolean isOnlyAssumedDown(Node node) {
+    return Booleans.isFalse(CibQueries.property(state.cib(), "startup-fencing"))
+        && !node.isRemoteNode()
+        && NodeRecords.of(state.cib()).get(node.name).state() != NodeRecord.State.DOWN;
   }
 
   /** Like {@link #uncertainty()}, but cheap, because it does not read the configuration. */
