@@ -3,13 +3,17 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -58,6 +62,22 @@ class FencedIncarnationTest {
   @AfterEach
   void assertNeverActiveTwice() {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
+  @Test
+  void exitsWhenItHasFencedItselfForAnEarlierTerm() {
+    cluster.partition(List.of("c"), OTHERS);
+    cluster.run(30_000);
+    var request = new FencingRequest("c", "off", 60_000, 0, 0);
+    var result = new FencingResult(FencingResult.Outcome.DONE, "", "power");
+    var key = new TransitionKey(1, 1, 0, "an earlier leader");
+    assertNull(cluster.machine("c").left);
+
+    cluster
+        .machine("c")
+        .step(new MemberInput.LocalEvent(new Event.FencingFinished(key, request, result)));
+
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED.reason(), cluster.machine("c").left);
   }
 
   @ParameterizedTest

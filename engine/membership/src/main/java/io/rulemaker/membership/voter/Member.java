@@ -16,6 +16,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
@@ -359,6 +360,14 @@ public final class Member implements Participant {
       state.leadership().messages().handle(self.name(), report);
     } else if (state.follower() != null) {
       out.send(state.follower().leader(), report);
+      return; // The leader records a fencing of this node before it makes the node exit.
+    }
+    if (event instanceof Event.FencingFinished fencing
+        && fencing.confirmsTargetDown()
+        && !fencing.result().byWatchdog()
+        && fencing.request().target().equals(self.name())) {
+      NodeRecord own = NodeRecord.NONE.joined(self.instance());
+      member.view().learnFencing(self.name(), own.fencedByDevice());
     }
   }
 }
