@@ -36,6 +36,15 @@
       find: 'unfences && !isReady(action)'
       replace: 'false'
 
+- name: lost-node-is-unfenced
+  safeguard: Only a connected node is unfenced.
+  section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#changeOfTheDeviceDoesNotUnfenceALostNode
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'unfences && guard.contact(target) != Contact.ADMITTED'
+      replace: 'false'
+
 - name: fencing-applies-to-later-instance
   safeguard: >-
     The result of a fencing applies to the targeted instance, never to one that started later.

@@ -300,9 +300,17 @@ class FencedIncarnationTest {
     assertTrue(cluster.virtual.actualState().canWrite("c"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"true", "false"})
-  void changeOfTheDeviceDoesNotUnfenceALostNode(String concurrent) throws CibException {
+  @Test
+  void changeOfTheDeviceDoesNotUnfenceALostNode() throws CibException {
+    changeDeviceAndLoseTarget(true);
+  }
+
+  @Test
+  void changeOfTheDeviceDoesNotUnfenceALostNodeWithoutConcurrentFencing() throws CibException {
+    changeDeviceAndLoseTarget(false);
+  }
+
+  private void changeDeviceAndLoseTarget(boolean concurrent) throws CibException {
     String fabric = CLUSTER.replace("fence_scsi", "fence_brocade params ip=ADDRESS");
     String settings = "property transition-delay=5s concurrent-fencing=" + concurrent + "\n";
     configure(fabric.replace("ADDRESS", "192.0.2.1") + settings);
