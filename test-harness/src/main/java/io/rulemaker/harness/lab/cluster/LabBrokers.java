@@ -34,6 +34,12 @@ final class LabBrokers implements AutoCloseable {
   private static final List<String> PRIORITIZED =
       List.of("setsid", "sh", "-c", "echo -10 > /proc/self/autogroup; exec \"$@\"", "sh");
 
+  /** Sets the variables in the file that is the first argument, and runs the other arguments. */
+  private static final List<String> WITH_ENVIRONMENT =
+      List.of("sh", "-c", "set -a; . \"$0\"; exec \"$@\"");
+
+  private static final String ENVIRONMENT_FILE = "environment";
+
   private final Path directory;
   private final List<LocalBroker> brokers = new ArrayList<>();
   private int first;
@@ -49,7 +55,10 @@ final class LabBrokers implements AutoCloseable {
     for (BrokerSettings plain : BrokerSettings.together(count, lab.plan().clientAddress(), ports)) {
       BrokerSettings each = count > 1 ? plain.withTls(keyStore(), STORE_PASSWORD) : plain;
       Path own = Files.createDirectory(directory.resolve(each.address()));
-      brokers.add(new LocalBroker(own, classPath, lab.inside(Lab.CLIENT, PRIORITIZED), each));
+      List<String> prefix = new ArrayList<>(PRIORITIZED);
+      prefix.addAll(WITH_ENVIRONMENT);
+      prefix.add(Files.createFile(own.resolve(ENVIRONMENT_FILE)).toString());
+      brokers.add(new LocalBroker(own, classPath, lab.inside(Lab.CLIENT, prefix), each));
     }
     for (LocalBroker broker : brokers) {
       broker.awaitStart();
@@ -106,6 +115,27 @@ final class LabBrokers implements AutoCloseable {
       LabIo.run("remove " + data, () -> PrivateFiles.delete(data));
       LabIo.run("format a broker", broker::format);
     }
+  }
+
+  /**
+   * Sets the wall clock of each broker ahead of the previous broker's, from its next start on.
+   * Requires libfaketime.
+   */
+  void skewClocks(int stepSeconds) throws IOException {
+    for (int i = 0; i < brokers.size(); i++) {
+      Files.writeString(
+          directory.resolve(brokers.get(i).address()).resolve(ENVIRONMENT_FILE),
+          """
+          LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketimeMT.so.1)
+          FAKETIME=+%d DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
+          """
+              .formatted(i * stepSeconds));
+    }
+  }
+
+  /** Returns the process IDs of the brokers. */
+  List<Long> pids() {
+    return brokers.stream().map(broker -> broker.process().pid()).toList();
   }
 
   /** Shuts down and starts one broker after the other. */
