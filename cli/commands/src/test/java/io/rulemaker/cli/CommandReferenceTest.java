@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -151,8 +152,13 @@ class CommandReferenceTest {
   private static String synopsis(CommandSpec command) {
     List<String> words = new ArrayList<>(List.of(command.qualifiedName()));
     for (OptionSpec option : options(command)) {
-      if (option.required()) {
+      if (option.required() && option.group() == null) {
         words.add(option.longestName() + value(option));
+      }
+    }
+    for (ArgGroupSpec group : command.argGroups()) {
+      if (group.exclusive()) {
+        words.add(group.synopsis());
       }
     }
     if (options(command).stream().anyMatch(option -> !option.required())) {
