@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** Extracts commands such as {@code s1# rulemaker status} from a documentation page. */
 final class DocumentedCommands {
+  private static final List<String> POLICY_TUTORIALS =
+      List.of("first-policy.md", "fix-a-policy.md");
+
   private DocumentedCommands() {}
 
   /**
@@ -20,14 +23,15 @@ final class DocumentedCommands {
   record HostCommand(String host, String text) {}
 
   /**
-   * Returns the tutorials that set up a cluster, including translations. {@link
-   * IncidentExportLabTest} follows the one about policies, in which the reader edits files.
+   * Returns the tutorials that set up a cluster, including translations. In those about policies,
+   * the reader edits files; {@link IncidentExportLabTest} and {@code FirstPolicyTutorialTest}
+   * follow them.
    */
   static List<Path> tutorials() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("..", "docs", "tutorials"))) {
       return files
           .filter(file -> file.toString().endsWith(".md"))
-          .filter(file -> !file.endsWith("fix-a-policy.md"))
+          .filter(file -> !POLICY_TUTORIALS.contains(original(file).getFileName().toString()))
           .sorted()
           .toList();
     }
