@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -16,13 +17,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Verifies that all relative links in the documentation resolve, both in a checkout and in the
- * installed package.
+ * installed package, and that no paragraph is too long.
  */
 class DocumentLinksTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern LINK =
       Pattern.compile("(?:\\]\\(|src=\"|srcset=\")(?![a-z]+:)([^)\"#\\s]*)#?([^)\"\\s]*)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final int MAX_PARAGRAPH_WORDS = 120;
 
   private record Link(Path document, Path target, String heading) {
     boolean isDead() {
@@ -62,13 +64,35 @@ class DocumentLinksTest {
   }
 
   private static List<Link> linksBelow(Path directory) throws IOException {
+    return documentsBelow(directory).stream().flatMap(DocumentLinksTest::links).toList();
+  }
+
+  private static List<Path> documentsBelow(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".md"))
           .filter(file -> !PROJECT.relativize(file).toString().contains("target/"))
-          .flatMap(DocumentLinksTest::links)
           .toList();
     }
+  }
+
+  /** Returns the paragraphs, list items and table rows outside code blocks. */
+  private static Stream<String> paragraphs(Path document) {
+    String prose = read(document).replaceAll("(?s)```.*?```", "\n").replaceAll("(?m)^> ?", "");
+    return Stream.of(prose.split("\n(?=\\s*(\n|[-*] |\\d+\\. |\\|))")).map(String::strip);
+  }
+
+  @Test
+  void paragraphsAreShort() throws IOException {
+    List<String> tooLong = new ArrayList<>();
+    for (Path document : documentsBelow(PROJECT)) {
+      if (!document.startsWith(PROJECT.resolve("docs/specification"))) {
+        paragraphs(document)
+            .filter(text -> text.split("[\\s|]+").length > MAX_PARAGRAPH_WORDS)
+            .forEach(text -> tooLong.add(PROJECT.relativize(document) + ": " + text));
+      }
+    }
+    assertEquals("", String.join("\n", tooLong), "Split or shorten these paragraphs.");
   }
 
   @Test
