@@ -63,6 +63,21 @@ class ResourceNamesTest {
         "expect: {running: {shop: n1}}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"class", "provider", "type", "id", "description"})
+  void metaAttributeIsNotConfusedWithXmlAttribute(String name) throws Exception {
+    passes(
+        directory,
+        APP
+            + GROUP.strip()
+            + " meta %s=batch\nlocation l shop 150: n1\nlocation m app 10: n1".formatted(name),
+        rule(
+            "ResourceMeta( $r : resource, name == \"%s\", $v : value )".formatted(name),
+            "LocationScore( $r, $v == \"batch\" ? \"n2\" : \"n3\", 100, $v )"),
+        "expect: {running: {shop: n1, app: n1}}",
+        "standby: n1, expect: {running: {shop: n2}}");
+  }
+
   @Test
   void stickinessOfGroupAndMembersCountsOnce() throws Exception {
     passes(

@@ -22,7 +22,6 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Subjects;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +30,6 @@ import java.util.OptionalInt;
 /** Derives the settings of a resource from its effective meta-attributes (CF-37 to CF-43). */
 final class ResourceSettings {
   private static final String DEFAULT_APPLIES = "the default applies";
-  private static final String META = "meta_attributes";
 
   private final Cluster cluster;
   private final Element definition;
@@ -46,7 +44,7 @@ final class ResourceSettings {
     this.definition = definition;
     this.agent = agent;
     this.parent = parent;
-    this.meta = readMeta(number);
+    this.meta = new MetaAttributes(cluster, definition, agent, parent).effective(number);
     String id = number == null ? definition.id() : definition.id() + ":" + number;
     this.policies = Subjects.aboutNew(cluster, id, parent);
   }
@@ -264,34 +262,5 @@ final class ResourceSettings {
     return parent != null
         && meta.get(name) != null
         && Objects.equals(meta.get(name), parent.config.meta(name));
-  }
-
-  /**
-   * Returns the effective meta-attributes (CF-36), merged from these sources in order of
-   * precedence: the XML attributes, the resource's own blocks, its ancestors' blocks (nearest
-   * first), the resource defaults, and the parent's effective values. The value {@code #default} on
-   * an ancestor removes values set by nearer ancestors, but not those set on the resource itself.
-   *
-   * @param number the instance number; null outside clones
-   */
-  private Map<String, String> readMeta(String number) {
-    Map<String, String> table = new LinkedHashMap<>();
-    definition.forEachAttribute(table::putIfAbsent);
-    if (number != null) {
-      table.putIfAbsent("clone", number);
-    }
-    RuleInput input = new RuleInput(null, null, null, agent, null, null, null);
-    NvSets.merge(cluster, definition, META, input, table, null);
-    Map<String, String> inherited = new LinkedHashMap<>();
-    for (Resource ancestor = parent; ancestor != null; ancestor = ancestor.parent) {
-      NvSets.merge(cluster, ancestor.config.definition(), META, input, inherited, null);
-    }
-    inherited.forEach(table::putIfAbsent);
-    Element defaults = cluster.document.section("rsc_defaults");
-    NvSets.merge(cluster, defaults, META, input, table, null);
-    if (parent != null) {
-      parent.config.meta().forEach(table::putIfAbsent);
-    }
-    return table;
   }
 }

@@ -6,6 +6,7 @@ import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.ResourceMeta;
 import io.rulemaker.rules.fact.ResourceParameter;
 import io.rulemaker.rules.fact.ResourceUtilization;
+import io.rulemaker.scheduler.config.MetaAttributes;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
@@ -71,14 +72,13 @@ record ConfigurationFacts(
   }
 
   private void addMeta(Resource resource, String id, boolean instance) {
-    resource
-        .config
-        .meta()
+    Map<String, String> ofParent =
+        resource.parent == null ? Map.of() : MetaAttributes.forPolicies(cluster, resource.parent);
+    MetaAttributes.forPolicies(cluster, resource)
         .forEach(
             (name, value) -> {
               if (id.equals(resource.id) || !name.equals(INSTANCE_NUMBER)) {
-                boolean inherited =
-                    resource.parent != null && value.equals(resource.parent.config.meta(name));
+                boolean inherited = value.equals(ofParent.get(name));
                 facts.add(new ResourceMeta(id, name, value, instance || inherited));
               }
             });
