@@ -259,7 +259,9 @@ record CallChecker(
         String remedy =
             parameters.get(i).is(Kind.NUMBER)
                 ? "convert it with number( … )"
-                : "pass a value of that type";
+                : parameters.get(i).is(Kind.TEXT) && arguments.get(i).isLiteralExpr()
+                    ? "write \"" + source(arguments.get(i)) + "\""
+                    : "pass a value of that type";
         first =
             first != null
                 ? first

@@ -257,7 +257,8 @@ final class ConclusionChecker {
       return "write "
           + wanted.name()
           + "."
-          + WordSuggester.of(String.valueOf(literal), constants).orElse(constants.get(0));
+          + WordSuggester.of(String.valueOf(Expressions.constant(value)), constants)
+              .orElse(constants.get(0));
     }
     return wanted.is(Kind.MAP) ? "write Map.of( $node, 100 )" : "pass " + wanted;
   }

@@ -315,7 +315,11 @@ final class SyntaxErrors {
     }
     if (token.text().matches("\\.\\d+") && previous.text().matches("[\\d.]+")) {
       String number = previous.text() + token.text();
-      return mistake("invalid number '%s'; write %s", number, number.replace(".", ""));
+      return token.text().matches("\\.\\d{3}")
+          ? mistake("invalid number '%s'; write %s", number, number.replace(".", ""))
+          : mistake(
+              "invalid number '%1$s'; for a version, write compareVersions( value, \"%1$s\" ) and compare the result with 0",
+              number);
     }
     if (token.text().matches("\\d+[a-z]\\w*")
         || token.isWord() && adjacent(-1) && previous.text().matches("\\d+")) {
@@ -347,9 +351,13 @@ final class SyntaxErrors {
       return mistake("missing value before '%s'; add one", token);
     }
     if (afterValue && token.text().matches("(?s)[\\w$\"].*")) {
+      boolean startsPattern =
+          token.isWord()
+              && at(1).is("(")
+              && (previous.is(")") || Character.isUpperCase(token.text().charAt(0)));
       return open.isEmpty()
           ? mistake("missing ';' before '%s'; end each statement with it", token)
-          : token.isWord() && at(1).is("(") && previous.is(")") && section == Section.CONDITIONS
+          : startsPattern && section == Section.CONDITIONS
               ? mistake("missing ')' after the %s; add it before '%s'", enclosed, token)
               : mistake("missing ',' before '%s'; separate %s with commas", token, items);
     }

@@ -26,6 +26,10 @@ record JavaSources(Map<String, String> files) {
   private static final String JAVA_VERSION = "17";
   private static final Pattern MARK = Pattern.compile("// policy line (\\d{1,9})");
 
+  /** Matches the messages that only repeat another error, at a line that has no mistake. */
+  private static final Pattern FOLLOW_UP =
+      Pattern.compile("in the type PatternDSL|is required to be final");
+
   /** Records that the code from this node on comes from the given line of the policy. */
   static <T extends Node> T mark(T node, int policyLine) {
     node.setLineComment(" policy line " + policyLine);
@@ -68,10 +72,15 @@ record JavaSources(Map<String, String> files) {
 
   private List<Diagnostic> firstOfEachLine(CompilationProblem[] errors) {
     Map<Integer, Diagnostic> byLine = new TreeMap<>();
-    Arrays.stream(errors)
-        .limit(100)
-        .map(this::diagnostic)
-        .forEach(diagnostic -> byLine.putIfAbsent(diagnostic.line(), diagnostic));
+    List<CompilationProblem> causes =
+        Arrays.stream(errors)
+            .filter(error -> !FOLLOW_UP.matcher(error.getMessage()).find())
+            .toList();
+    (causes.isEmpty() ? List.of(errors) : causes)
+        .stream()
+            .limit(100)
+            .map(this::diagnostic)
+            .forEach(diagnostic -> byLine.putIfAbsent(diagnostic.line(), diagnostic));
     return List.copyOf(byLine.values());
   }
 

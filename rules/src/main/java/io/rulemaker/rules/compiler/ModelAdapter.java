@@ -122,8 +122,8 @@ final class ModelAdapter {
             function -> {
               BlockStmt body = method.getBody().orElseThrow();
               JavaSources.mark(method, function.getLine());
-              consequences.adapt(body, method.getParameters());
               markLines(body.getStatement(0).asTryStmt().getTryBlock(), function, false);
+              consequences.adapt(body, method.getParameters());
             });
   }
 
@@ -183,8 +183,8 @@ final class ModelAdapter {
       body = lambda.getBody().asBlockStmt().clone();
     }
     if (call.getNameAsString().equals("execute")) {
-      consequences.adapt(body, lambda.getParameters());
       markLines(body, rule, true);
+      consequences.adapt(body, lambda.getParameters());
       values = "drools";
       if (lambda.getParameters().stream()
           .noneMatch(each -> each.getNameAsString().equals("drools"))) {
@@ -231,12 +231,29 @@ final class ModelAdapter {
             .orElse(List.of());
     int offset = originals.size() - block.getStatements().size();
     for (int i = block.getStatements().size() - 1; i >= 0 && !originals.isEmpty(); i--) {
-      int line = ParsedPolicy.line(originals.get(Math.max(i + offset, 0)));
+      Statement original = originals.get(Math.max(i + offset, 0));
+      int line = ParsedPolicy.line(original);
       JavaSources.mark(block.getStatement(i), line);
+      markNested(block.getStatement(i), original);
       if (track) {
         block.addStatement(
             i, parser.parseStatement("$$line = " + line + ";").getResult().orElseThrow());
       }
     }
+  }
+
+  /** Marks the statements in the blocks of a statement, unless Drools has restructured them. */
+  private static void markNested(Statement generated, Statement original) {
+    List<Statement> copies = nested(generated);
+    List<Statement> originals = nested(original);
+    for (int i = 0; copies.size() == originals.size() && i < copies.size(); i++) {
+      JavaSources.mark(copies.get(i), ParsedPolicy.line(originals.get(i)));
+    }
+  }
+
+  private static List<Statement> nested(Statement outer) {
+    return outer.findAll(BlockStmt.class).stream()
+        .flatMap(block -> block.getStatements().stream())
+        .toList();
   }
 }

@@ -168,11 +168,17 @@ record ModelGenerator(PackageDescr policy) {
       int fallback = line > scope.getLine() && line <= scope.getEndLine() ? line : scope.getLine();
       return Rejection.quoting(
           Conditions.find(scope, ExprConstraintDescr.class).stream()
-              .filter(constraint -> getMessage().contains(constraint.getExpression()))
+              .filter(constraint -> quotes(constraint.getExpression()))
               .map(BaseDescr::getLine)
               .findFirst()
               .orElse(fallback),
           getMessage());
+    }
+
+    /** Drools quotes a constraint in its own layout, and a binding without its variable. */
+    private boolean quotes(String constraint) {
+      String code = constraint.replaceAll("\\s", "").replaceFirst("^[$\\w]+:(?=.*\\()", "");
+      return getMessage().replaceAll("\\s", "").contains(code);
     }
   }
 }

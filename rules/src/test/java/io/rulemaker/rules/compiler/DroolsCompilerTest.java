@@ -26,6 +26,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.kie.api.runtime.KieSession;
 
@@ -265,6 +266,30 @@ class DroolsCompilerTest {
         """;
     String problem = problem(rules);
     assertTrue(problem.startsWith("1.drl:4: "), problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Running( $x : number( $n ) ) ~then                     | 3 | bind the field
+          Running( $x := node ) ~then                            | 3 | bind a new variable with ':'
+          FailCount( node > ( node == "a" ? 1 : 2 ) ) ~then      | 3 | move the calculation to a 'function'
+          then ~int order = compareVersions( $n, "2" );          | 4 | declare the variable as double
+          $l : List() from collect( Running() ) then ~for ( Running r : $l ) {} | 4 | cast each element
+          then ~if ( $n == "a" ) { ~int k; ~ban( $n, "" + k ); } | 6 | assign a value
+          then int k = 1; k = 2; ~List.of( 1 ).stream().map( x -> x + k ); | 4 | copy it to a variable
+          """)
+  void compilerErrorHasLineAndRemedy(String rest, int line, String remedy) {
+    String problem =
+        problem(
+            "rule \"r\" when Running( $n : node )\n"
+                + rest.replace('~', '\n')
+                + " ban( $n, \"\" ); end");
+
+    assertTrue(problem.startsWith("1.drl:" + line + ": ") && problem.contains(remedy), problem);
+    assertEquals(1, problem.lines().count(), problem);
   }
 
   private static String problem(String example) {
