@@ -76,7 +76,9 @@ final class Completions {
       case PATTERN ->
           types(policy, Stream.concat(Vocabulary.FACTS.stream(), Vocabulary.PLACING.stream()), "");
       case CONCLUSION -> types(policy, Vocabulary.CONCLUSION_TYPES.stream(), "new ");
-      case CONSTRAINT -> Stream.concat(fields(type), expressions(cursor));
+      case CONSTRAINT ->
+          Stream.concat(fields(type), expressions(cursor))
+              .filter(word -> !word.label.equals("insertLogical"));
       case ENUM_VALUE -> constants(type, type.getSimpleName() + ".");
       case STATIC_MEMBER -> type.isEnum() ? constants(type, "") : methods(type, true);
       case MEMBER -> type == null ? Stream.of() : Stream.concat(fields(type), methods(type, false));

@@ -26,6 +26,13 @@ final class Connection extends Launcher.Builder<LanguageClient> {
     endpoint = createRemoteEndpoint(json);
     messages =
         new StreamMessageProducer(in, json, endpoint) {
+          /** Skips the body of a message without a valid length, which precedes the next header. */
+          @Override
+          protected void parseHeader(String line, Headers headers) {
+            int start = Math.max(line.lastIndexOf(CONTENT_LENGTH_HEADER), 0);
+            super.parseHeader(line.substring(start), headers);
+          }
+
           @Override
           protected boolean handleMessage(InputStream input, Headers headers) {
             try {

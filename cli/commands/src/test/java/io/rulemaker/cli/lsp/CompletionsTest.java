@@ -44,6 +44,7 @@ class CompletionsTest {
           rule "r" when then ins^                                     | insertLogical | NodeBan
           rule "r" when then f( new OrderDemand( "a" ).withKind( "" ).^ | withActions | withRole
           rule "broken~rule "r" when Quorum( ^                        | quorate       | Quorum
+          rule "r" when NodeAttribute( ^                              | compareVersions | insertLogical
           query q() Running( ^                                        | lost          | Running
           rule "an unclean ^                                          | an unclean node is fenced | Running
           package io.rulemaker.policies.order; rule "^"               | an ordering with kind=Optional, or with score 0 and no kind, is optional | an unclean node is fenced

@@ -106,6 +106,14 @@ class PolicyLanguageServerTest {
   }
 
   @Test
+  @Timeout(20)
+  void findsNextMessageAfterOneWithoutLength() throws Exception {
+    toServer.write("Content-Type: text\r\n\r\n{}".getBytes(StandardCharsets.UTF_8));
+
+    assertEquals(1, editor.type(POLICY).size());
+  }
+
+  @Test
   void exitAfterShutdownEndsTheSessionCleanly() {
     editor.server.shutdown().join();
     editor.server.exit();
