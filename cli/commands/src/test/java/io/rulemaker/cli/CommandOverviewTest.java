@@ -86,6 +86,8 @@ class CommandOverviewTest {
           resource create vip        | use 'rulemaker configure primitive ID AGENT'
           resource show vip          | use 'rulemaker configure show ID'
           node drain n1              | use 'rulemaker node standby NODE'
+          policy delete site.drl     | use 'rulemaker policy remove NAME'
+          resource switchover db     | use 'rulemaker resource move --promoted ID NODE'
           ticket show                | expected one of activate, grant, list, revoke, standby
           """)
   void suggestsAlternativesToUnknownCommand(String command, String message) {
