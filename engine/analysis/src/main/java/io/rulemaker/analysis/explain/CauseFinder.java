@@ -41,7 +41,7 @@ final class CauseFinder {
     this.recording = recording;
     this.outcome = outcome;
     this.obstacles = new RootCauseFinder(cluster, recording, outcome);
-    this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ true);
+    this.promotions = new PromotionRootCauses(cluster, recording, outcome);
     this.rules = new ResponsibleRules(cluster, outcome);
     this.history = new LastKnownLocations(cluster);
     this.overrides = new OverrideFinder(cluster, outcome);

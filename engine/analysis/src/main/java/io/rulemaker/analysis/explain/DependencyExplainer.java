@@ -154,7 +154,13 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
       return whyStopped.apply(other);
     }
     List<Factor> causes = new ResponsibleRules(cluster, outcome).ofConditions(resource);
-    causes.add(0, obstacles.get(0).factor(resource.id));
+    Condition first = obstacles.get(0);
+    // A condition such as the loss of quorum is one cause, however many resources it affects.
+    boolean shared =
+        first.ofCluster()
+            && waiting != null
+            && ConditionExplainer.obstacles(cluster, waiting).contains(first);
+    causes.add(0, first.factor((shared ? waiting : resource).id));
     return causes;
   }
 

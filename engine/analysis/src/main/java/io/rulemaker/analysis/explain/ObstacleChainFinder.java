@@ -14,11 +14,7 @@ final class ObstacleChainFinder extends ObstacleFinder {
   private final RootCauseFinder roots;
 
   ObstacleChainFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
-    super(
-        cluster,
-        recording,
-        outcome,
-        new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ false));
+    super(cluster, recording, outcome, new PromotionExplainer(cluster, recording, outcome));
     this.roots = new RootCauseFinder(cluster, recording, outcome);
   }
 

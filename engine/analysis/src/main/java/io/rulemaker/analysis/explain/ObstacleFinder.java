@@ -233,7 +233,7 @@ abstract class ObstacleFinder {
     for (DependencyExplainer.Wait wait :
         new DependencyExplainer(cluster, outcome)
             .blockingCauses(action, other -> whyImpossible(other, visited))) {
-      if (obstacles.stream().noneMatch(known -> known.text().equals(wait.cause().text()))) {
+      if (!obstacles.contains(wait.cause())) {
         obstacles.add(wait.factor());
       }
     }
@@ -244,7 +244,10 @@ abstract class ObstacleFinder {
     if (PlacementText.assigned(resource).isEmpty()) {
       return visited.contains(resource) ? List.of() : whyPlacedNowhere(resource);
     }
-    return awaited.key.contains("_promote") ? whyPromotedNowhere(resource) : List.of();
+    return awaited.key.contains("_promote")
+            && !visited.contains(PlacementOutcomes.promotable(resource))
+        ? Clauses.about(null, whyPromotedNowhere(resource))
+        : List.of();
   }
 
   /** Returns why none of the running instances of a clone is promoted; empty if one is. */
@@ -338,10 +341,12 @@ abstract class ObstacleFinder {
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
-      obstacles.addAll(
-          clone == null
-              ? List.of(condition(primary, node, primary.id + " is not promotable"))
-              : promotions.whyNot(clone, node));
+      if (clone == null) {
+        obstacles.add(condition(primary, node, primary.id + " is not promotable"));
+      } else {
+        visited.add(clone);
+        obstacles.addAll(promotions.whyNot(clone, node));
+      }
       return "it requires"
           + where
           + " to be promoted on "

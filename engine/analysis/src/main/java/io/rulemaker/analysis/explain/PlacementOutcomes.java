@@ -31,7 +31,7 @@ final class PlacementOutcomes {
     this.outcome = outcome;
     this.restarts = new RestartExplainer(outcome);
     this.dependencies = new DependencyExplainer(cluster, outcome);
-    this.promotions = new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ false);
+    this.promotions = new PromotionExplainer(cluster, recording, outcome);
     this.obstacles = new ObstacleChainFinder(cluster, recording, outcome);
   }
 

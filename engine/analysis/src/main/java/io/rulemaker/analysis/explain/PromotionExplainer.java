@@ -19,16 +19,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * Explains why an instance of a promotable clone is promoted or not.
- *
- * @param rootsOnly whether to word the reasons for a {@link RootCauseFinder}
- */
-record PromotionExplainer(
-    Cluster cluster, PlacementReasons recording, TransitionOutcome outcome, boolean rootsOnly) {
-
+/** Explains why an instance of a promotable clone is promoted or not. */
+class PromotionExplainer {
   private static final String UNFIT =
       "its agent gave %s the promotion score %s, so it considers that instance unfit for promotion";
+
+  final Cluster cluster;
+  private final PlacementReasons recording;
+  private final TransitionOutcome outcome;
+
+  PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+    this.cluster = cluster;
+    this.recording = recording;
+    this.outcome = outcome;
+  }
 
   /** Returns the reasons why the clone's instance on a node is not promoted; never empty. */
   List<Factor> whyNot(Clone clone, Node place) {
@@ -89,22 +93,14 @@ record PromotionExplainer(
     locations.addAll(instance.placement.locations);
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
-        FiredRules rules = new FiredRules(cluster);
         why.addAll(
-            rules.factors(
-                clone,
-                node,
-                location.id(),
-                -Score.INFINITY,
-                source ->
-                    rootsOnly && rules.isRule(source)
-                        ? "promotion is banned by " + source
-                        : "%s prevents promotion on %s%s%s"
-                            .formatted(
-                                rules.quote(source),
-                                node.name,
-                                new LocationRuleExplainer(cluster, clone, node).because(source),
-                                ScoreSources.hint(source))));
+            new FiredRules(cluster)
+                .factors(
+                    clone,
+                    node,
+                    location.id(),
+                    -Score.INFINITY,
+                    source -> describeBan(clone, node, source)));
       }
     }
     for (Reason reason : recording.of(instance)) {
@@ -115,6 +111,16 @@ record PromotionExplainer(
         why.add(new FiredRules(cluster).factor(clone, node, c.constraint(), c.score(), text));
       }
     }
+  }
+
+  /** Describes a constraint or rule that bans the promoted role from a node. */
+  String describeBan(Clone clone, Node node, String source) {
+    return "%s prevents promotion on %s%s%s"
+        .formatted(
+            new FiredRules(cluster).quote(source),
+            node.name,
+            new LocationRuleExplainer(cluster, clone, node).because(source),
+            ScoreSources.hint(source));
   }
 
   /** Returns the promotion score that a source gave an instance on a node, if it gave one. */
@@ -164,12 +170,9 @@ record PromotionExplainer(
     }
   }
 
-  /** Returns the scores that keep an instance below 0, or below a promoted one. */
-  private List<Factor> shortfall(Resource instance) {
-    if (!rootsOnly || !isCandidate(instance) || promotion(instance).promoted()) {
-      return List.of();
-    }
-    return lead(promotion(instance).score() < 0 ? null : rival(instance), instance);
+  /** Returns the scores by which an instance lost; none here, because the caller lists them all. */
+  List<Factor> shortfall(Resource instance) {
+    return List.of();
   }
 
   /** Returns why an instance is promoted rather than its closest rival; never empty. */
@@ -190,13 +193,13 @@ record PromotionExplainer(
     return lead.isEmpty() ? List.of(Factor.of(Type.TIE, instance.id, text)) : lead;
   }
 
-  private List<Factor> lead(Resource winner, Resource loser) {
+  List<Factor> lead(Resource winner, Resource loser) {
     return ScoreComparison.ofPromotion(recording, winner, loser)
         .deciding(cluster, " for promotion");
   }
 
   /** Returns an instance that gets the opposite role: one whose role changes, or the closest. */
-  private Resource rival(Resource instance) {
+  Resource rival(Resource instance) {
     Reason.Promotion own = promotion(instance);
     return ((Clone) instance.parent)
         .instances.stream()
@@ -209,12 +212,12 @@ record PromotionExplainer(
             .orElse(null);
   }
 
-  private boolean isCandidate(Resource instance) {
+  boolean isCandidate(Resource instance) {
     return promotion(instance) != null && Instances.onlyAssigned(instance) != null;
   }
 
   /** Returns the last decision about the promotion of an instance, or null if there is none. */
-  private Reason.Promotion promotion(Resource instance) {
+  Reason.Promotion promotion(Resource instance) {
     return recording.last(instance, Reason.Promotion.class);
   }
 

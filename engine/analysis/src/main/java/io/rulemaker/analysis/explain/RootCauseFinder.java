@@ -25,11 +25,7 @@ final class RootCauseFinder extends ObstacleFinder {
   private final Map<Resource, List<Factor>> unplaced = new HashMap<>();
 
   RootCauseFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
-    super(
-        cluster,
-        recording,
-        outcome,
-        new PromotionExplainer(cluster, recording, outcome, /* rootsOnly= */ true));
+    super(cluster, recording, outcome, new PromotionRootCauses(cluster, recording, outcome));
   }
 
   @Override
