@@ -216,7 +216,7 @@ public final class NodeService {
             configuredMembers(),
             network::links,
             network.nearMisses::summaries,
-            decisions.requests(),
+            decisions.trialRuns(),
             decisions::userPolicies);
     AccessGate gate = new AccessGate(requests, clocks.wall());
     boolean executor = config.role().isExecutor();

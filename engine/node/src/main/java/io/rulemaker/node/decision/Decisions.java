@@ -11,6 +11,7 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.worker.ClientAnalyzer;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
@@ -37,7 +38,7 @@ public final class Decisions implements AutoCloseable {
   private final DecisionRunner runner;
   private final InputSeries inputs;
   private final SurvivalRunner survival;
-  private final Worker requests;
+  private final ClientAnalyzer requests;
   private final Worker background;
   private final CauseRunner causes;
   private List<PolicySource> decidedWith = List.of();
@@ -62,7 +63,7 @@ public final class Decisions implements AutoCloseable {
     long timeoutMs = config.decisionTimeoutMs();
     this.runner = new DecisionRunner(WorkerLimits.withTimeout(timeoutMs), timers, loop::offer);
     WorkerLimits request = WorkerLimits.withTimeout(Math.max(timeoutMs, MIN_REQUEST_TIMEOUT_MS));
-    this.requests = new Worker(WorkerKind.REQUESTS, request, timers);
+    this.requests = new ClientAnalyzer(request, timers);
     this.background =
         new Worker(WorkerKind.BACKGROUND, WorkerLimits.withTimeout(BACKGROUND_TIMEOUT_MS), timers);
     this.causes =
@@ -139,9 +140,14 @@ public final class Decisions implements AutoCloseable {
     return policies.active(current.policies());
   }
 
-  /** Returns the worker for the analyses that clients request. */
-  public Worker requests() {
+  /** Returns the analyzer for the analyses that clients request. */
+  public Analyzer requests() {
     return requests;
+  }
+
+  /** Returns the worker for the trial runs of configuration changes. */
+  public Worker trialRuns() {
+    return requests.requests();
   }
 
   public CauseRunner causes() {

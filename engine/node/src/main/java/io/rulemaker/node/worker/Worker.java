@@ -109,7 +109,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   private <R> R execute(LongFunction<Analysis<R>> analysis, long queuedNanos) {
     // Time spent waiting for a process to start does not count toward the queue timeout.
     long waitedNanos = Math.min(System.nanoTime() - queuedNanos, System.nanoTime() - readyNanos);
-    if (kind == WorkerKind.REQUESTS
+    if ((kind == WorkerKind.REQUESTS || kind == WorkerKind.FAILURES)
         && waitedNanos > TimeUnit.MILLISECONDS.toNanos(limits.timeoutMs())) {
       throw TRY_AGAIN.exception("the node is busy with other analyses; try again later");
     }

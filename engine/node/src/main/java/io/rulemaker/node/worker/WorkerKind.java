@@ -12,6 +12,9 @@ public enum WorkerKind {
   /** Runs the analyses that a client is waiting for. */
   REQUESTS(0, "--other", 16),
 
+  /** Runs a failure analysis that a client is waiting for. */
+  FAILURES(0, "--other", 16),
+
   /** Runs background analyses when the CPU is otherwise idle. */
   BACKGROUND(19, "--idle", 16);
 

@@ -161,6 +161,22 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
+  void returningToFailuresPageDoesNotRepeatPendingRequest() throws Exception {
+    open("vera", verasToken);
+    browser.value(
+        "window.requests = 0; const send = fetch; window.fetch = (url, options) => url.endsWith('/resilience') ? new Promise(() => requests++) : send(url, options); 0");
+
+    for (int i = 0; i < 2; i++) {
+      browser.click("header nav a", "Failures");
+      browser.await("document.body.innerText.includes('Simulating')");
+      browser.click("header nav a", "Cluster");
+      browser.await("document.querySelector('.node')");
+    }
+
+    assertEquals(1, browser.value("requests").asInt());
+  }
+
+  @Test
   void explainsPromotedRoleAndSwitchesItOver() throws Exception {
     String text =
         """

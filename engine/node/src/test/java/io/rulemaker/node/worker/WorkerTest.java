@@ -1,6 +1,7 @@
 package io.rulemaker.node.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,8 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.ResilienceAnalysis;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.AdminException.Kind;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.RuntimeFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -103,6 +109,28 @@ class WorkerTest {
     }
     assertFails(Kind.TIMEOUT, "the analysis did not finish within 770.0 s", result);
     before.onExit().get();
+  }
+
+  @Test
+  @Timeout(60)
+  void failureAnalysisDoesNotWaitInTheQueueOfOtherRequests() throws Exception {
+    WorkerLimits limits = new WorkerLimits(128, ManualTimers.TIMEOUT_MS);
+    Element cib =
+        CibReader.parse(
+            "<cib validate-with='pacemaker-4.0'><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>",
+            "test");
+    try (ClientAnalyzer analyzer = new ClientAnalyzer(limits, new ManualTimers())) {
+      FutureTask<String> other = new FutureTask<>(() -> analyzer.run(new Misbehave("hang")));
+      Thread client = new Thread(other);
+      client.start();
+      while (client.getState() != Thread.State.WAITING) {
+        Thread.onSpinWait();
+      }
+
+      analyzer.run(new ResilienceAnalysis(cib, List.of(), RuntimeFacts.UNKNOWN));
+
+      assertFalse(other.isDone());
+    }
   }
 
   @Test

@@ -8,6 +8,21 @@ import {t} from './messages.js';
 /** Limits the number of services to keep rendering fast; the search field finds the others. */
 const MAX_COLUMNS = 60;
 
+/**
+ * The request in progress, which outlives the page. The analysis can take long, and repeated
+ * requests would use up the connections that the browser allows.
+ */
+let pending = null;
+
+function requestReport(summary) {
+  if (pending?.summary !== summary) {
+    const own = pending = {summary, report: get('/resilience').finally(() => {
+      pending = pending === own ? null : pending;
+    })};
+  }
+  return pending.report;
+}
+
 /** The failure report, computed by the cluster after each change. */
 export class Failures extends Component {
   componentDidMount() {
@@ -24,7 +39,7 @@ export class Failures extends Component {
     if (summary !== this.summary) {
       this.summary = summary;
       try {
-        update({report: await get('/resilience'), failed: ''});
+        update({report: await requestReport(summary), failed: ''});
       } catch (error) {
         update({failed: error.message});
       }
