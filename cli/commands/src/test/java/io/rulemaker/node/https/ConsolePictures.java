@@ -63,7 +63,7 @@ class ConsolePictures {
       browser.setViewport(1280, height, dark);
       browser.screenshot(pictures.resolve(name + (dark ? "-dark" : "") + ".png"));
     }
-    browser.setViewport(390, 800, false);
+    browser.setViewport(375, 800, false);
     browser.screenshot(pictures.resolve(name + "-phone.png"));
   }
 }
