@@ -37,10 +37,14 @@ import org.slf4j.LoggerFactory;
 public final class MembersFile {
   private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
 
-  private static final String MEMBERS = "(?m)^members:.*\\n([ \\t-].*\\n)*";
-  private static final String TWO_NODE = "(?m)^[ \\t]+two_node:.*\\n";
-  private static final String QUORUM = "(?m)^quorum:[ \\t]*\\n";
-  private static final String EMPTY_QUORUM = QUORUM + "(?![ \\t])";
+  /** Matches the member list up to its last entry, including blank lines and comments. */
+  private static final Pattern MEMBERS =
+      Pattern.compile("(?m)^members:.*\\n(([ \\t]*(#.*)?\\n)*[ \\t\\]}-].*\\n)*");
+
+  private static final String TWO_NODE =
+      "(?m)^[ \\t]+two_node:.*\\n|(?<=[{,]) *two_node: *\\w+,? *";
+  private static final String QUORUM = "(?m)^quorum:[ \\t]*(#.*)?\\n";
+  private static final String EMPTY_QUORUM = "(?m)^quorum:[ \\t]*(\\{})?\\n(?!(#.*\\n|\\n)*[ \\t])";
 
   private final Path file;
   private final NodeConfig config;
@@ -170,7 +174,10 @@ public final class MembersFile {
       if (!settings(written).equals(settings(merged))) {
         try (DurableFile durable = DurableFile.begin(file, Access.PRESERVED)) {
           durable.write(updated(text, merged.addresses(), isTwoNode(merged)).getBytes(UTF_8));
-          NodeConfigReader.read(durable.temporary());
+          Members result = listedIn(NodeConfigReader.read(durable.temporary()));
+          if (!settings(result).equals(settings(merged))) {
+            throw new IOException("the layout of 'members' or 'quorum' is not supported");
+          }
           durable.commit();
         }
         LOG.info("Updated the member list in {}: {}", file, merged.names());
@@ -234,27 +241,45 @@ public final class MembersFile {
    * @param members the addresses by member name; empty lists if the bus needs no addresses
    */
   public static String updated(String text, Map<String, List<String>> members, boolean twoNode) {
+    String lines = text.lines().collect(Collectors.joining("\n", "", "\n"));
     String listed =
-        (text.endsWith("\n") ? text : text + "\n")
-            .replaceFirst(MEMBERS, Matcher.quoteReplacement(written(members) + "\n"));
+        MEMBERS
+            .matcher(lines)
+            .replaceFirst(old -> Matcher.quoteReplacement(written(members, old.group())));
+    String without = listed.replaceAll(TWO_NODE, "");
     if (!twoNode) {
-      return listed.replaceAll(TWO_NODE, "").replaceAll(EMPTY_QUORUM, "");
+      return without.replaceAll(EMPTY_QUORUM, "");
     }
-    if (Pattern.compile(TWO_NODE).matcher(listed).find()) {
+    if (Pattern.compile("(?m)^[^#\\n]*two_node: true").matcher(listed).find()) {
       return listed;
     }
-    String quorum = "quorum:\n  two_node: true\n";
-    String within = listed.replaceFirst(QUORUM, quorum);
-    return within.equals(listed) ? listed + quorum : within;
+    String within =
+        without
+            .replaceFirst(QUORUM, "$0  two_node: true\n")
+            .replaceFirst("(?m)^quorum: *\\{", "$0two_node: true, ");
+    return within.equals(without) ? without + "quorum:\n  two_node: true\n" : within;
   }
 
-  private static String written(Map<String, List<String>> members) {
+  /** Returns the member list with the comments of the old one. */
+  private static String written(Map<String, List<String>> members, String old) {
     Map<String, List<String>> sorted = new TreeMap<>(members);
-    if (members.values().stream().allMatch(List::isEmpty)) {
-      return "members: " + sorted.keySet();
+    boolean namesOnly = members.values().stream().allMatch(List::isEmpty);
+    StringBuilder text = new StringBuilder(namesOnly ? "members: " + sorted.keySet() : "members:");
+    text.append(comment(old, "members"));
+    old.lines()
+        .filter(line -> line.strip().startsWith("#"))
+        .forEach(line -> text.append('\n').append(line));
+    if (!namesOnly) {
+      sorted.forEach(
+          (name, addresses) ->
+              text.append("\n  " + name + ": " + ClusterFiles.addresses(addresses))
+                  .append(comment(old, name)));
     }
-    return sorted.entrySet().stream()
-        .map(one -> "\n  " + one.getKey() + ": " + ClusterFiles.addresses(one.getValue()))
-        .collect(Collectors.joining("", "members:", ""));
+    return text + "\n";
+  }
+
+  private static String comment(String text, String key) {
+    Matcher line = Pattern.compile("(?m)^ *" + Pattern.quote(key) + ":.*?( +#.*)").matcher(text);
+    return line.find() ? line.group(1) : "";
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a membership change rewrites only the affected part of {@code node.yaml}. */
 class MembersFileTest {
@@ -78,6 +81,52 @@ class MembersFileTest {
 
     assertEquals(changed, start(changed, "", "").effective(changed));
     assertEquals(changed.addresses(), written());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\r\n", "\n\n", "\n# a comment\n"})
+  void updatesFileWithOtherLineSeparators(String separator) throws Exception {
+    Members changed = moved("s2", "10.0.9.2:7800");
+    start(OLD, "\n", separator).write(changed);
+
+    assertEquals(changed.addresses(), written());
+    assertEquals(changed, start(changed, "", "").effective(changed));
+  }
+
+  @Test
+  void doesNotMistakeFailedUpdateForEdit() throws Exception {
+    Members changed = moved("s2", "10.0.9.2:7800");
+    start(OLD, "members:", "'members':").write(changed);
+
+    assertEquals(changed, start(changed, "", "").effective(changed));
+  }
+
+  @Test
+  void preservesCommentsInMemberList() {
+    String yaml =
+        "members: # all\n  s1: a:1 # rack 4\n#  s2: old:1\n  # s2 is new\n  s2: b:1\n# next\nkey: k\n";
+    assertEquals(
+        "members: # all\n#  s2: old:1\n  # s2 is new\n  s1: c:1 # rack 4\n# next\nkey: k\n",
+        MembersFile.updated(yaml, Map.of("s1", List.of("c:1")), false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        " {two_node: true}",
+        " {two_node: true, wait_for_all: true}",
+        "\n  two_node: false"
+      })
+  void updatesTwoNodeOptionInAnyStyle(String quorum) throws Exception {
+    Path file = directory.resolve("node.yaml");
+    MembersFile members = start(OLD, "\n  two_node: true", quorum);
+    assertTrue(NodeConfigReader.read(file).quorum().twoNode());
+
+    members.write(OLD.with(Map.of("s3", List.of("10.0.0.3:7800"))));
+    assertEquals(3, written().size());
+
+    members.write(OLD);
+    assertTrue(NodeConfigReader.read(file).quorum().twoNode());
   }
 
   @Test
