@@ -286,7 +286,13 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1 m2, n1, false", "n1 m2 m3, n1, false", "n1 m2 m3, n1 m2, true"})
+  @CsvSource({
+    "n1 m2, n1, false",
+    "n1 m2 m3, n1, false",
+    "n1 m2 m3, n1 m2, true",
+    "n1 n2 n3, n2, false",
+    "n1 n2 n3, n2 n3, true"
+  })
   void statusAdvisesDisasterRecoveryOnlyIfIntactMembersAreNoQuorum(
       String members, String recovering, boolean advised) {
     List<String> names = List.of(members.split(" "));
@@ -295,6 +301,7 @@ class StatusHintsTest extends LiveConnectionTest {
     cluster.voting = new Voting(List.of(recovering.split(" ")), null);
 
     assertEquals(advised, ok("status").contains("cluster recover"), output);
+    assertEquals(!cluster.members.containsAll(names), output.contains("the other members"), output);
   }
 
   @Test

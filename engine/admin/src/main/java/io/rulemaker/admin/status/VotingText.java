@@ -30,9 +30,7 @@ public record VotingText(Reply.State state) {
       problems.add(
           "members with an empty, restored or unwritable disk cannot vote until they have caught up: "
               + String.join(", ", recovering)
-              + (absentMembersMayRestoreQuorum()
-                  ? ". Connect the other members; if they are permanently lost, see the disaster recovery guide"
-                  : ". Start the other members; if their data is lost, run 'rulemaker cluster recover'"));
+              + recoveringRemedy());
     }
     if (verdict() == WitnessVerdict.OUTDATED) {
       problems.add(
@@ -46,16 +44,24 @@ public record VotingText(Reply.State state) {
     return problems;
   }
 
-  /** Returns whether members are absent, and those that are not recovering could have quorum. */
-  private boolean absentMembersMayRestoreQuorum() {
+  /** Suggests disaster recovery only if the members that are not recovering cannot have quorum. */
+  private String recoveringRemedy() {
     Members members = Members.of(state.cib()).orElse(null);
-    if (members == null || state.members().containsAll(members.names())) {
-      return false;
+    String recover = "if their data is lost, run 'rulemaker cluster recover'";
+    if (members == null) {
+      return ". Start the other members; " + recover;
     }
     int count = members.names().size();
     int intact = count - state.voting().recovering().size();
+    if (state.members().containsAll(members.names())) {
+      return 2 * intact > count
+          ? ". They catch up when the others have elected a leader"
+          : ". All members are connected. Repair any unwritable disk; " + recover;
+    }
     boolean halfIsEnough = members.isTwoNodeQuorum() || state.voting().witness() != null;
-    return 2 * intact > count || (halfIsEnough && 2 * intact == count);
+    return 2 * intact > count || (halfIsEnough && 2 * intact == count)
+        ? ". Connect the other members; if they are permanently lost, see the disaster recovery guide"
+        : ". Start the other members; " + recover;
   }
 
   private WitnessVerdict verdict() {
