@@ -8,16 +8,15 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.Uncertainty;
-import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.simulator.CibQueries;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -74,7 +73,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
   }
 
   private boolean isOnlyAssumedDown(Node node) {
-    return Booleans.isFalse(CibQueries.property(state.cib(), "startup-fencing"))
+    return !ClusterProperties.of(state.cib(), Cibs.nowSeconds()).flag("startup-fencing", true)
         && !node.isRemoteNode()
         && NodeRecords.of(state.cib()).get(node.name).state() != NodeRecord.State.DOWN;
   }
