@@ -394,7 +394,7 @@ public final class Explainer {
 
   /** Returns the contributions to a node's score, oldest first, omitting those with no effect. */
   private List<Contribution> contributions(Resource resource, Node node) {
-    return recording.scores(resource, node).stream()
+    return recording.placementScores(resource, node).stream()
         .map(change -> contribution(resource, change))
         .filter(Objects::nonNull)
         .toList();

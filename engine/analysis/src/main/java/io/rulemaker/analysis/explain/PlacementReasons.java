@@ -32,6 +32,9 @@ public final class PlacementReasons implements PlacementRecorder {
    */
   private final Map<Resource, Map<Node, Integer>> scoresBeforePromotion = new HashMap<>();
 
+  /** For the same resources, the number of reasons that they had before the promotion step. */
+  private final Map<Resource, Integer> sizesBeforePromotion = new HashMap<>();
+
   /** The position of each reason among those of all resources. */
   private final Map<Reason, Integer> positions = new IdentityHashMap<>();
 
@@ -85,6 +88,15 @@ public final class PlacementReasons implements PlacementRecorder {
         .toList();
   }
 
+  /** Returns the changes that make up {@link #score}, which excludes the promotion step. */
+  List<Reason.ScoreChange> placementScores(Resource resource, Node node) {
+    return of(resource).stream()
+        .limit(sizesBeforePromotion.getOrDefault(resource, Integer.MAX_VALUE))
+        .filter(reason -> reason instanceof Reason.ScoreChange change && change.node() == node)
+        .map(Reason.ScoreChange.class::cast)
+        .toList();
+  }
+
   @Override
   public void contributed(Resource resource, Node node, int score, String source) {
     add(
@@ -101,6 +113,7 @@ public final class PlacementReasons implements PlacementRecorder {
       Map<Node, Integer> scores = new HashMap<>();
       table.forEach(node -> scores.put(node, table.score(node)));
       scoresBeforePromotion.put(part, scores);
+      sizesBeforePromotion.put(part, of(part).size());
       beingPromoted.add(part);
     }
   }

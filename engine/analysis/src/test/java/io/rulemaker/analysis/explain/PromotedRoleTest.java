@@ -52,6 +52,22 @@ class PromotedRoleTest {
   }
 
   @Test
+  void placementScoresListADependentOfThePromotedRoleOnce() throws Exception {
+    ResourceExplanation clone =
+        explain(
+            """
+            primitive app ocf:heartbeat:Dummy
+            location home app 500: n1
+            colocation with-primary inf: app db-clone:Promoted
+            """);
+    ResourceExplanation.NodeExplanation n1 =
+        clone.nodes().stream().filter(each -> each.node().equals("n1")).findFirst().orElseThrow();
+
+    assertEquals(500, n1.score());
+    assertEquals(List.of(500), n1.contributions().stream().map(each -> each.score()).toList());
+  }
+
+  @Test
   void summaryGivesTheReasonIfNoInstanceIsPromoted() throws Exception {
     ResourceExplanation clone =
         explain(
