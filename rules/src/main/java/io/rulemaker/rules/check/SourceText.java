@@ -104,6 +104,12 @@ final class SourceText {
     int nesting = 0;
     int enclosed = 0;
     for (int at = 0; at < text.length(); ) {
+      if (text.startsWith("\"\"\"", at)) {
+        throw new Mistake(
+            line(at),
+            "text blocks (\"\"\") are not supported;"
+                + " write each line as a \"string\", and join them with +");
+      }
       CommonToken next = (CommonToken) lexer.nextToken();
       if (!lexer.getErrors().isEmpty() || next.getStartIndex() != at) {
         throw invalidCharacter(at);

@@ -133,6 +133,16 @@ class PolicyCheckerTest {
   }
 
   @Test
+  void reportsATextBlockWithItsAlternative() {
+    assertEquals(
+        List.of(
+            "X x.drl:25: text blocks (\"\"\") are not supported;"
+                + " write each line as a \"string\", and join them with +"),
+        diagnostics(LONG_RULES.replace("'failures'", "\"\"\"\n  many\n  failures\"\"\"")));
+    assertEquals(List.of(), diagnostics(LONG_RULES.replace("a comment", "a \"\"\" comment")));
+  }
+
+  @Test
   void reportsMissingEndWhereTheNextRuleStarts() {
     assertEquals(
         List.of("X x.drl:32: missing 'end' of rule 'first'; add it after the rule's last line"),
