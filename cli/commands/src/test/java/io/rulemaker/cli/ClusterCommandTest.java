@@ -132,6 +132,8 @@ class ClusterCommandTest {
         "a=203.0.113.1 b=203.0.113.2",
         "a=127.0.0.1,203.0.113.1 b=127.0.0.2,203.0.113.2",
         "a=none.invalid b=203.0.113.2",
+        "a=255.255.255.255 b=203.0.113.2",
+        "a=127.0.0.1 b=::1",
         "a=127.0.1.1 b=203.0.113.2"
       })
   void initRejectsUnusableAddressUnlessForced(String members) {
@@ -143,6 +145,17 @@ class ClusterCommandTest {
     assertFalse(Files.exists(config("a")) || Files.exists(directory.resolve("other")));
     assertEquals(ExitCodes.OK, run("a", "init", (words + " --force").split(" ")), err::toString);
     assertTrue(Files.exists(config("a")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a=127.0.0.1 b=127.0.0.1", "a=127.0.0.1 b=127.0.0.2,127.0.0.3"})
+  void initReportsInvalidMembersAsArgumentErrors(String members) {
+    String words = "shop " + members + " --node=a --data=" + directory.resolve("other");
+
+    assertEquals(ExitCodes.USAGE, run("a", "init", words.split(" ")), err::toString);
+
+    assertFalse(err.toString().contains("node.yaml"), err::toString);
+    assertFalse(Files.exists(config("a")));
   }
 
   /** Asserts that a join fails without side effects, and that its code still works with --force. */

@@ -294,7 +294,9 @@ public final class NodeService {
       return Optional.of(e.getMessage());
     } catch (ClusterLink.LinkException e) {
       return e.isTemporary()
-          ? Optional.of(e.getMessage() + ". If an address is wrong, correct it in node.yaml")
+          ? Optional.of(
+              e.getMessage()
+                  + ". If an address is wrong, correct it in node.yaml; if it is in use, stop the program that 'ss -lntup' shows")
           : Optional.empty();
     }
   }

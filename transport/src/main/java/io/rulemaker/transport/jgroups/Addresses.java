@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -86,6 +87,25 @@ public final class Addresses {
       }
     }
     throw cannotListen(texts, null);
+  }
+
+  /** Throws if a link has both IPv4 and IPv6 addresses, between which no connection is possible. */
+  public static void requireOneFamilyPerLink(Map<String, List<String>> members)
+      throws LinkException {
+    Map<Integer, InetSocketAddress> firstOfLink = new HashMap<>();
+    for (List<String> texts : members.values()) {
+      List<InetSocketAddress> addresses = resolvable(texts);
+      for (int link = 0; link < addresses.size(); link++) {
+        InetSocketAddress first = firstOfLink.putIfAbsent(link, addresses.get(link));
+        if (first != null
+            && first.getAddress().getClass() != addresses.get(link).getAddress().getClass()) {
+          throw new LinkException(
+              "'%s' and '%s' are on one link, so both must be IPv4 or both IPv6"
+                  .formatted(text(first), text(addresses.get(link))),
+              null);
+        }
+      }
+    }
   }
 
   static LinkException cannotListen(List<String> own, Throwable cause) {

@@ -4,10 +4,9 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.common.HostPort;
 import io.rulemaker.membership.Command.MemberAddress;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,13 +72,18 @@ final class AddressArgumentParser {
   /** Returns why this host cannot listen on the host of an address; empty if it can. */
   static Optional<String> whyNotLocal(String address) {
     String name = parse(address).host();
-    try (Socket socket = new Socket()) {
-      socket.bind(new InetSocketAddress(InetAddress.getByName(name), 0));
-      return Optional.empty();
+    try {
+      // Binding proves nothing: it also succeeds for a broadcast address, or with ip_nonlocal_bind.
+      InetAddress host = InetAddress.getByName(name);
+      return host.isAnyLocalAddress()
+              || host.isLoopbackAddress()
+              || NetworkInterface.getByInetAddress(host) != null
+          ? Optional.empty()
+          : Optional.of("'" + name + "' is not an address of this host");
     } catch (UnknownHostException e) {
       return Optional.of("'" + name + "' cannot be resolved");
-    } catch (IOException e) {
-      return Optional.of("'" + name + "' is not an address of this host");
+    } catch (SocketException e) {
+      return Optional.of("the addresses of this host cannot be listed: " + e.getMessage());
     }
   }
 

@@ -11,6 +11,7 @@ import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.transport.jgroups.Addresses;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -140,9 +142,21 @@ public final class InitCommand implements Callable<Integer> {
         config.node(), config.addresses(), "Correct the address, or specify another --node");
     try {
       Addresses.own(config.node(), config.addresses(), config.members());
+      Addresses.requireOneFamilyPerLink(config.members());
     } catch (LinkException e) {
       throw INVALID_ARGUMENT.exception(
           e, "Cannot create the cluster: %s. Use --force to create it anyway.", e.getMessage());
+    }
+  }
+
+  /** Validates the future node.yaml. Its line numbers mean nothing to the user yet. */
+  private NodeConfig parse(String yaml) {
+    try {
+      return NodeConfigReader.parse(cluster.file(), yaml);
+    } catch (ConfigException e) {
+      String problem =
+          e.getMessage().replaceFirst(Pattern.quote(cluster.file() + ":") + "\\d+: ", "");
+      throw INVALID_ARGUMENT.exception(e, "Cannot create the cluster: %s.", problem);
     }
   }
 
@@ -151,7 +165,7 @@ public final class InitCommand implements Callable<Integer> {
       throw ClusterFiles.exists(cluster.file());
     }
     String yaml = ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus());
-    NodeConfig config = NodeConfigReader.parse(cluster.file(), yaml);
+    NodeConfig config = parse(yaml);
     if (!force && config.bus() instanceof Bus.JGroups) {
       requireUsableAddresses(config);
     }
