@@ -8,6 +8,7 @@ import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
 import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.transport.identity.KeyFiles;
@@ -214,6 +215,42 @@ class RepairTest {
     s1.admit(s2);
     s2.start();
     awaitCluster();
+  }
+
+  @Test
+  void executorReportsWhyItIsNotConnected() throws Exception {
+    TestNode executor = host("x1");
+    join(executor);
+    executor.start();
+    awaitRefusal(executor, "s1, s2: connection refused");
+    executor.kill();
+    Path key = executor.config().resolveSibling(KeyFiles.KEY);
+    s1.start();
+    s2.start();
+    await("s1 has quorum", () -> s1.state() != null && s1.state().quorate());
+    cluster(s1, "keys revoke x1");
+
+    executor.start();
+    awaitRefusal(executor, "the key of this node is outdated or revoked");
+
+    executor.kill();
+    Files.delete(key);
+    s1.admit(executor);
+    executor.start();
+    awaitCluster();
+  }
+
+  private void awaitRefusal(TestNode node, String advice) throws Exception {
+    await(
+        node.name + " reports: " + advice,
+        () -> {
+          try {
+            return node.ask(new Command.Query()) instanceof Reply.Refused refused
+                && refused.text().contains(advice);
+          } catch (IOException e) {
+            return false; // The service is still starting.
+          }
+        });
   }
 
   @Test

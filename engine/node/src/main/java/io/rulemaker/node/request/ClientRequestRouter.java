@@ -17,8 +17,13 @@ import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Routes the commands of this node's clients: version queries to the store, incident queries to the
@@ -71,10 +76,14 @@ public record ClientRequestRouter(
   private void sendToMember(Command command, Consumer<Reply> callback) {
     member.ask(
         command,
-        reply -> callback.accept(MemberClient.answer(command, () -> withLocalState(reply))));
+        reply ->
+            callback.accept(MemberClient.answer(command, () -> withLocalState(command, reply))));
   }
 
-  private Reply withLocalState(Reply reply) {
+  private Reply withLocalState(Command command, Reply reply) {
+    if (command.unwrapped() instanceof Command.Query && reply instanceof Reply.Refused refused) {
+      return new Reply.Refused(refused.kind(), refused.text() + obstacles());
+    }
     if (!(reply instanceof Reply.State state)) {
       return reply;
     }
@@ -82,6 +91,19 @@ public record ClientRequestRouter(
       configuredMembers.writeTo(state.cib()); // each reply has its own copy of the CIB
     }
     return state.withLocal(links.get(), policies.get(), nearMisses.get());
+  }
+
+  /** Returns why peers are disconnected. An executor without a leader has no status to show it. */
+  private String obstacles() {
+    Map<String, Set<String>> peers = new TreeMap<>();
+    for (PeerLink link : links.get()) {
+      if (link.awaited()) {
+        peers.computeIfAbsent(link.obstacle(), obstacle -> new TreeSet<>()).add(link.node());
+      }
+    }
+    return peers.entrySet().stream()
+        .map(each -> ". Waiting for " + String.join(", ", each.getValue()) + ": " + each.getKey())
+        .collect(Collectors.joining());
   }
 
   private Reply history(Command.GetVersions request) {
