@@ -90,6 +90,13 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
+  void memberWithoutConfigurationDoesNotAskForFencing() {
+    cluster.cib =
+        FakeCluster.read("<cib validate-with='pacemaker-4.0'><configuration/><status/></cib>");
+    assertFalse(ok("status").contains("Fencing is not configured"), output);
+  }
+
+  @Test
   void doesNotReportHealthyWhileWitnessIsDisconnected() {
     newCluster();
     enableWatchdogFencing();

@@ -43,11 +43,15 @@ record StatusHints(Reply.State state, Cluster cluster) {
     return hints;
   }
 
-  /** Returns a hint for a new cluster. {@link OperatorHints} covers one that has resources. */
+  /**
+   * Returns a hint for a new cluster. {@link OperatorHints} covers one that has resources. A member
+   * that knows no nodes has not received the configuration yet.
+   */
   private Optional<String> fencingSetupHint() {
     return cluster.options().fencingEnabled
             && !cluster.fencingAvailable()
             && cluster.resources.isEmpty()
+            && !cluster.nodes.isEmpty()
         ? Optional.of(
             "Fencing is not configured, so no resources will start: "
                 + FenceDeviceCoverage.NO_DEVICE_REMEDY)
