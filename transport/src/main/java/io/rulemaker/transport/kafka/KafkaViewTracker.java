@@ -76,8 +76,11 @@ final class KafkaViewTracker {
   private void reportDuplicate(String refused, String node) {
     if (!refused.equals(reportedDuplicates.put(node, refused))) {
       String host = EncryptedRecordCodec.printable(InstanceNames.host(refused).split("/", -1)[0]);
+      // The name alone would point to the original if the clone has kept its host name.
       listener.accept(
-          refused.equals(instance) ? new Arrival.Refused() : new Arrival.Duplicate(node, host));
+          refused.equals(instance)
+              ? new Arrival.Refused()
+              : new Arrival.Duplicate(node, "a second host, named " + host));
     }
   }
 
