@@ -120,10 +120,13 @@ public final class NodeIdentity {
         .orElseThrow(() -> new CertificateException(whyUnknown(claimed.node())));
   }
 
-  /** Returns whether the members have replaced this node's key, as after a snapshot restore. */
+  /** Returns whether this node's key was revoked, or replaced, as after a snapshot restore. */
   public boolean isOutdated() {
     return list.find(node)
-        .filter(own -> key.chain().stream().noneMatch(certificate -> isFor(certificate, own)))
+        .filter(
+            own ->
+                own.state() == State.REVOKED
+                    || key.chain().stream().noneMatch(certificate -> isFor(certificate, own)))
         .isPresent();
   }
 

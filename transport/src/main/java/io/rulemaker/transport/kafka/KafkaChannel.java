@@ -48,6 +48,7 @@ public final class KafkaChannel implements MemberChannel {
   private final KafkaClients clients;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
   private final BrokerSilence silence = new BrokerSilence(KafkaChannel::monotonicMs);
+  private final SilenceDiagnosis diagnosis = new SilenceDiagnosis();
   private Consumer<Arrival> arrivalListener;
   private EncryptedRecordCodec records;
   private NodeIdentity identity;
@@ -85,7 +86,7 @@ public final class KafkaChannel implements MemberChannel {
     RecordCipher cipher = new RecordCipher(identity, settings.cluster());
     cipher.warmUp();
     records = new EncryptedRecordCodec(settings, instance, cipher);
-    rejections = new KeyRejections(identity);
+    rejections = new KeyRejections(identity, KafkaChannel::monotonicMs);
     records.setRejectionListener(rejections::reject);
     try {
       connect();
@@ -285,10 +286,18 @@ public final class KafkaChannel implements MemberChannel {
       return;
     }
     if (silence.ms() > settings.silenceLimitMs()) {
-      views.reportIsolated("the brokers do not respond");
-    } else if (clients.presence().isPresent()) {
+      views.reportIsolated(diagnosis.latest(settings));
+      return;
+    }
+    diagnosis.reset();
+    if (clients.presence().isPresent()) {
       views.reportPresent(rejections.links(views.view().members(), settings));
-    } else if (!settings.executor()
+      return;
+    }
+    if (identity.isOutdated()) {
+      views.reportLinks(rejections.links(List.of(), settings)); // It rejects its own heartbeats.
+    }
+    if (!settings.executor()
         && !clients.presence().isJoining()
         && views.view().members().size() > 1) {
       outranked("its heartbeats timed out, so the other members consider it lost");

@@ -120,7 +120,7 @@ final class KafkaViewTracker {
             new PeerLink(PeerLink.BROKERS, 0, settings.get().brokers(), false, sinceMs, reason)));
   }
 
-  private void reportLinks(List<PeerLink> current) {
+  void reportLinks(List<PeerLink> current) {
     if (!current.equals(links)) {
       links = current;
       listener.accept(new Arrival.Links(current));

@@ -79,4 +79,27 @@ class BrokerProbeTest {
       assertAdvice("no firewall drops packets", "127.0.0.1:" + server.getLocalPort());
     }
   }
+
+  /** The clients are replaced only after a minute, when the resources have long been stopped. */
+  @Test
+  void namesCauseSoonAfterRunningMemberLosesBrokers(@TempDir Path dir) throws Exception {
+    Path key = new TestKeys(dir.resolve("keys")).of("a");
+    try (LocalBroker broker =
+        new LocalBroker(
+            dir, System.getProperty("java.class.path"), List.of(), BrokerSettings.alone())) {
+      broker.awaitStart();
+      try (WatchedMember member =
+          new WatchedMember("a", "probe", broker.address(), Map.of(), key, 1)) {
+        member.awaitView(0);
+        int mark = member.mark();
+
+        broker.process().destroyForcibly();
+
+        member.await(mark, line -> line.matches("LINK .*Connection refused.*"), "the cause");
+        List<String> lines = member.since(mark);
+        assertTrue(
+            lines.stream().noneMatch(line -> line.contains("Cannot connect")), lines::toString);
+      }
+    }
+  }
 }
