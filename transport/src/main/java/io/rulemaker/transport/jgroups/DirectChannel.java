@@ -168,11 +168,6 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
     now.sort(Comparator.comparing(PeerLink::node).thenComparing(PeerLink::number));
     if (!now.equals(reportedLinks)) {
       reportedLinks = now;
-      now.stream()
-          .filter(PeerLink::dropsLargePackets)
-          .mapToInt(PeerLink::pathMtu)
-          .min()
-          .ifPresent(KernelSettings::fitSegments);
       arrivalListener.accept(new Arrival.Links(now));
     }
   }

@@ -3,6 +3,7 @@ package io.rulemaker.transport.jgroups;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.HandshakeLimiter;
+import io.rulemaker.transport.SegmentLimit;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -45,6 +46,7 @@ final class GuardedServerSocket extends ServerSocket {
   @Override
   public void bind(SocketAddress endpoint, int backlog) throws IOException {
     super.bind(endpoint, backlog);
+    SegmentLimit.apply(this);
     DaemonThread.begin(() -> AcceptLoop.run(this, super::accept, this::admit), "link-accept");
   }
 

@@ -15,9 +15,6 @@ final class KernelSettings {
   private static final Logger LOG = LoggerFactory.getLogger(KernelSettings.class);
   private static final Path IPV4 = Path.of("/proc/sys/net/ipv4");
 
-  /** The size of the IPv6 and TCP headers, with the most TCP options. */
-  private static final int MAX_HEADER_BYTES = 100;
-
   private KernelSettings() {}
 
   /**
@@ -47,17 +44,6 @@ final class KernelSettings {
         value -> value == 2,
         "connections survive a path that drops large packets",
         "set net.ipv4.tcp_mtu_probing=2 on the host");
-  }
-
-  /** Makes the first segments of new TCP connections small enough for a path MTU, in bytes. */
-  static void fitSegments(int pathMtu) {
-    int segmentBytes = pathMtu - MAX_HEADER_BYTES;
-    set(
-        IPV4.resolve("tcp_base_mss"),
-        segmentBytes,
-        value -> value <= segmentBytes,
-        "new connections fit the path MTU",
-        "lower the MTU of the interface to " + pathMtu);
   }
 
   private static void set(

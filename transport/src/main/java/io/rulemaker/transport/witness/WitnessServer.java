@@ -8,6 +8,7 @@ import io.rulemaker.membership.voter.Witness;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
+import io.rulemaker.transport.SegmentLimit;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
@@ -81,6 +82,7 @@ public final class WitnessServer implements AutoCloseable {
               .formatted(listen, e.getMessage()),
           e);
     }
+    SegmentLimit.apply(serverSocket);
   }
 
   public int port() {
