@@ -27,6 +27,8 @@ public record NearMissSummary(NearMiss last, long atMs, long count, long localSt
   public String describe() {
     String stall =
         last.localStallMs() > 0 ? "stalled for " + last.localStallMs() + " ms" : "did not stall";
-    return "%s was silent for %d ms (this host %s)".formatted(last.node(), last.silentMs(), stall);
+    String verb = last.node().equals(PeerLink.BROKERS) ? "were" : "was";
+    return "%s %s silent for %d ms (this host %s)"
+        .formatted(last.node(), verb, last.silentMs(), stall);
   }
 }
