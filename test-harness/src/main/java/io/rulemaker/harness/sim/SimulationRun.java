@@ -81,7 +81,9 @@ public final class SimulationRun {
     }
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
-      cluster.actualState().requireStorage();
+      if (!options.has(RunOption.REQUIRES)) { // Any other value starts services before unfencing.
+        cluster.actualState().requireStorage();
+      }
       cluster.watch(new FencedHosts(cluster, random));
     }
     cluster
