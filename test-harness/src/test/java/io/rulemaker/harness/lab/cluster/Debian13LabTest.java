@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +100,10 @@ class Debian13LabTest {
 
   private Lab lab;
 
-  private record Result(int exitCode, List<String> configuration) {}
+  /**
+   * The result of a command line. It has only the changes, so that a difference is reported once.
+   */
+  private record Result(String line, int exitCode, List<String> added, List<String> removed) {}
 
   @AfterEach
   void down() throws LabException {
@@ -130,9 +135,9 @@ class Debian13LabTest {
     lab.script(FIRST, RESET);
     List<Result> actual = run(lines);
     printTimes("Rulemaker");
-    for (int i = 0; i < lines.size(); i++) {
-      assertEquals(expected.get(i), actual.get(i), lines.get(i));
-    }
+    assertAll(
+        IntStream.range(0, lines.size())
+            .mapToObj(i -> () -> assertEquals(expected.get(i), actual.get(i))));
     assertEquals("", lab.run(FIRST, "unshare", "--mount", "bash", "-ec", COUNT_JVMS));
     lab.script(FIRST, OLDER_SYNTAX);
     assertUnitOfCrmshFollowsService();
@@ -216,25 +221,37 @@ class Debian13LabTest {
 
   private List<Result> run(List<String> lines) throws LabException, CibException {
     List<Result> results = new ArrayList<>();
+    List<String> before = List.of();
     for (String line : lines) {
       int exitCode = lab.attempt(FIRST, "bash", "-c", line).exitCode();
-      results.add(new Result(exitCode, configuration()));
+      List<String> after = configuration();
+      results.add(new Result(line, exitCode, without(after, before), without(before, after)));
+      before = after;
     }
     return results;
   }
 
-  /** Returns a line for each element, with its attributes sorted. */
+  private static List<String> without(List<String> lines, List<String> excluded) {
+    List<String> remaining = new ArrayList<>(lines);
+    excluded.forEach(remaining::remove);
+    return remaining;
+  }
+
+  /** Returns a line for each element, with its sorted attributes and the preceding element. */
   private List<String> configuration() throws LabException, CibException {
     byte[] xml =
         lab.run(FIRST, "cibadmin", "-Q", "-o", "configuration").getBytes(StandardCharsets.UTF_8);
     List<String> lines = new ArrayList<>();
+    String previous = "";
     for (Element element :
         CibReader.readWithComments(new ByteArrayInputStream(xml), "CIB")
             .findAll(each -> !GENERATED.contains(each.get("name", "")))) {
       Map<String, String> attributes = new TreeMap<>();
       element.forEachAttribute(attributes::put);
       if (!attributes.isEmpty()) {
-        lines.add(element.parent().id() + "/" + element.name() + attributes);
+        String line = element.parent().id() + "/" + element.name() + attributes;
+        lines.add(line + " after " + previous);
+        previous = line;
       }
     }
     return lines;
