@@ -7,6 +7,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
@@ -268,6 +269,8 @@ public final class AdoptCommand implements Callable<Integer> {
     Element frozen = Cibs.with(cib.copyWithoutChildren(), Adoption.frozen(cib));
     ConfigurationEdit edit = new ConfigurationEdit(frozen);
     edit.property(LossDetection.PROPERTY, timeout.toString());
+    String schema = cib.get("validate-with", "");
+    edit.result().set(CibSchema.ADOPTED, CibSchema.isOlder(schema) ? schema : null);
     return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
   }
 

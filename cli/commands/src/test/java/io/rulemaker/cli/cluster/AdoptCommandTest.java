@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
@@ -72,7 +73,7 @@ class AdoptCommandTest {
   private int adopt(String... options) throws IOException {
     String cib =
         """
-        <cib validate-with='pacemaker-3.9'><configuration>
+        <cib validate-with='pacemaker-3.7'><configuration>
           <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>
           <nodes>%s</nodes><resources>%s</resources>%s
         </configuration><status/></cib>
@@ -94,13 +95,15 @@ class AdoptCommandTest {
     return NodeConfigReader.read(directory.resolve("node.yaml"));
   }
 
+  private Element storedCib() throws Exception {
+    return new FileConfigurationStore(new LocalDirectory(directory.resolve("data/cib")), text -> {})
+        .load()
+        .orElseThrow()
+        .cib();
+  }
+
   private long storedLossDetectionMs() throws Exception {
-    Element cib =
-        new FileConfigurationStore(new LocalDirectory(directory.resolve("data/cib")), text -> {})
-            .load()
-            .orElseThrow()
-            .cib();
-    return ClusterProperties.of(cib, 0).durationMs("loss-detection", 0);
+    return ClusterProperties.of(storedCib(), 0).durationMs("loss-detection", 0);
   }
 
   private void assertPrinted(String text) {
@@ -133,6 +136,13 @@ class AdoptCommandTest {
     corosync(nodes, totem, "");
     adopted();
     assertEquals(ms, storedLossDetectionMs());
+  }
+
+  @Test
+  void keepsSchemaVersion() throws Exception {
+    corosync(3, "", "");
+    adopted();
+    assertEquals("pacemaker-3.7", CibSchema.presented(storedCib()).get("validate-with"));
   }
 
   @ParameterizedTest

@@ -51,6 +51,12 @@ public final class CibSchema {
   public static final String DISABLED =
       "Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)";
 
+  /**
+   * The attribute of {@code <configuration>} that names the older schema of an adopted CIB. The
+   * cluster itself always uses the newest schema.
+   */
+  public static final String ADOPTED = "adopted-schema";
+
   /** The sections that only Rulemaker has. */
   private static final Set<String> EXTENSIONS = Set.of("policies", "integrations", "console");
 
@@ -99,6 +105,7 @@ public final class CibSchema {
     cib.forEachAttribute(
         (name, value) -> copy.set(name, ROOT_ATTRIBUTES.contains(name) ? value : null));
     copy.getOrCreateChild("configuration")
+        .set(ADOPTED, null)
         .removeChildren(section -> EXTENSIONS.contains(section.name()));
     return copy;
   }
@@ -123,7 +130,22 @@ public final class CibSchema {
       replaceTimestamp(state, "in_ccm", "true", "false");
       replaceTimestamp(state, "crmd", "online", "offline");
     }
+    original
+        .children("configuration")
+        .forEach(each -> nameSchemaIfValid(cib, each.get(ADOPTED, "")));
     return cib;
+  }
+
+  /** Returns whether a name is that of a schema before {@link #LATEST}. */
+  public static boolean isOlder(String schema) {
+    return schema.matches("pacemaker-[\\d.]+") && compare(schema, LATEST) < 0;
+  }
+
+  /** Native commands can write newer syntax, with which clients would reject the older schema. */
+  private static void nameSchemaIfValid(Element cib, String schema) {
+    if (isOlder(schema) && violation(cib.set("validate-with", schema)).isPresent()) {
+      cib.set("validate-with", LATEST);
+    }
   }
 
   /** The schema forbids these values. They have no effect, because the leader overwrites them. */

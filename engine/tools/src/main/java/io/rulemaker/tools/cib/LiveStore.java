@@ -118,6 +118,10 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
                         .orElseThrow(
                             () -> unsupported("Changing the status, except transient attributes,"));
                 replaceSections(draft.result(), changed.child("configuration"));
+                if (CibSchema.compare(changed.get("validate-with", ""), cib.get("validate-with"))
+                    > 0) {
+                  draft.result().set(CibSchema.ADOPTED, null);
+                }
                 IntegrityCheck.require(state::cib, draft.result());
                 if (BY_CONFIGURATION.compare(CibVersion.of(changed), CibVersion.of(cib)) > 0) {
                   context.requestNewVersion(CibVersion.of(changed).adminEpoch());
@@ -173,10 +177,14 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
     admin.apply(DocumentChanges.erase(), ChangeOptions.DEFAULT.withForce(true));
   }
 
-  /** Does nothing, because the cluster upgrades a configuration whenever it reads one. */
+  /**
+   * Changes only the schema name, because the cluster upgrades every configuration that it reads.
+   */
   @Override
   public void upgrade() {
-    admin.status(); // Fails if the cluster is unreachable.
+    if (CibSchema.isOlder(read().get("validate-with"))) {
+      configure(cib -> cib.copy().set("validate-with", CibSchema.LATEST));
+    }
   }
 
   private static ToolException unsupported(String operation) {

@@ -11,6 +11,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -59,6 +60,21 @@ class LiveCibTest implements LiveCluster {
     run(108, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
     run(0, "cibadmin", "-D", "-X", "<rsc_location rsc='db' id='ban'/>");
     assertFalse(contains("id=\"ban\""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--upgrade --force", "--replace --xml-file upgraded.xml"})
+  void keepsAdoptedSchemaUntilUpgrade(String upgrade) throws IOException {
+    cluster.cib.child("configuration").set(CibSchema.ADOPTED, "pacemaker-3.7");
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+    run(0, "crm_verify", "-L");
+    String cib = run(0, "cibadmin", "-Q");
+    assertTrue(cib.contains("\"pacemaker-3.7\"") && cib.contains("<configuration>"), cib);
+
+    Files.writeString(
+        directory.resolve("upgraded.xml"), cib.replace("pacemaker-3.7", CibSchema.LATEST));
+    run(0, "cibadmin", upgrade.split(" "));
+    assertTrue(run(0, "cibadmin", "-Q").contains(CibSchema.LATEST));
   }
 
   @Test
