@@ -309,7 +309,10 @@ public final class CibSchema {
     for (Element element : standardElements(configuration)) {
       String id = element.id();
       if (id != null && REFERRING_TAGS.contains(element.name())) {
-        references.add(id);
+        // Pacemaker accepts an unknown ID in a tag, which crmsh leaves when it renames a resource.
+        if (!element.is("obj_ref")) {
+          references.add(id);
+        }
       } else if (definesId(element) && !ids.add(id)) {
         return Optional.of("duplicate ID '" + id + "'");
       }
