@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.controller.status.NodeState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +67,32 @@ class Pacemaker3OptionsTest {
   @ValueSource(strings = {"crm_attribute --list-options=node", "crm_resource --list-options=clone"})
   void rejectsUnknownOptionList(String line) {
     assertEquals(64, calls.run(line).code());
+  }
+
+  @Test
+  void showsDescriptionsOnRequest() {
+    calls.output("crm_resource -r vip --element -p description -v public");
+    assertFalse(calls.output("crm_mon -1r").contains("public"));
+    assertTrue(calls.output("crm_mon -1r --show-description").contains(" (public)"));
+    assertTrue(
+        calls
+            .output("crm_mon --output-as=xml --show-description")
+            .contains("description=\"public\""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"attrd_updater -n a -U 1", "crm_attribute -N n1 -l reboot -n a -v 1"})
+  void acceptsWaitForAttributeChange(String line) {
+    assertEquals(1, calls.commands(line + " --wait=cluster").size());
+    assertEquals(64, calls.run(line + " --wait=forever").code());
+  }
+
+  @Test
+  void changesTransientAttributesByPattern() {
+    List.of("link1", "link2", "site")
+        .forEach(name -> NodeState.of(calls.cluster.cib, "n1").setAttribute(name, "1"));
+    assertEquals(2, calls.commands("attrd_updater --pattern ^link --update 0").size());
+    assertEquals(64, calls.run("attrd_updater --pattern ^link --query").code());
   }
 
   @Test

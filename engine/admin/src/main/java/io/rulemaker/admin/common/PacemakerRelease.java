@@ -1,5 +1,8 @@
 package io.rulemaker.admin.common;
 
+import io.rulemaker.analysis.report.Show;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.scheduler.model.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -24,6 +27,17 @@ public record PacemakerRelease(
   /** The release that matches the schemas that this host had when the process started. */
   public static final PacemakerRelease EMULATED =
       Files.exists(SCHEMA_DIRECTORY.resolve(V3.schema + ".rng")) ? V3 : V2;
+
+  /** Returns a view of the whole cluster, with the given options and those of this release. */
+  public View view(Cluster cluster, Show... options) {
+    View view = View.of(cluster, options);
+    return equals(V3)
+        ? view.with(Show.CURRENT_ATTRIBUTES)
+            .with(Show.CURRENT_RESULT_NAMES)
+            .with(Show.MAINTENANCE_FLAG)
+            .with(Show.DESCRIPTIONS_IN_PARENTHESES)
+        : view;
+  }
 
   /** Returns whether the tools emulate Pacemaker 3 on this host. */
   public static boolean isVersion3() {

@@ -66,7 +66,10 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
     }
     flags.addAll(ResourceText.collectiveFlags(view, clone));
     return "Clone Set: %s [%s]%s"
-        .formatted(clone.id, clone.settings.child().id(), ResourceText.suffix(flags));
+        .formatted(
+            clone.id,
+            clone.settings.child().id(),
+            ResourceText.suffix(flags) + ResourceText.descriptionSuffix(view, clone));
   }
 
   private boolean hasOwnLine(Clone clone, Resource instance) {

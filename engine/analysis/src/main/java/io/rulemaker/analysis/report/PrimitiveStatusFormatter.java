@@ -23,7 +23,7 @@ public record PrimitiveStatusFormatter(View view, MaskedProbes maskedProbes) {
     Node node = several || withoutNode ? null : location;
     String line = withoutFlags(resource, name, node) + ResourceText.suffix(flags(resource, node));
     String description = resource.config.definition().get("description");
-    if (description != null && (several || withoutNode)) {
+    if (description != null && (several || withoutNode || view.shows(Show.DESCRIPTIONS))) {
       line +=
           view.shows(Show.DESCRIPTIONS_IN_PARENTHESES)
               ? " (" + description + ")"

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.report;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.LocationPreference;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,29 +50,36 @@ public record ResourceSection(View view, Page page) {
     for (String id : HashOrder.ofTickets(cluster.tickets.keySet())) {
       Ticket ticket = cluster.tickets.get(id);
       String status = ticket.granted() ? "granted" : "revoked";
-      String granted = lastGranted(id);
+      Element state = ticketState(id);
+      String granted =
+          state.has("last-granted") ? page.times.calendar(Times.read(state, "last-granted")) : null;
       page.text.item(
           id
               + (page.isHtml() ? ":\t" : ": ")
               + status
               + (ticket.standby() ? " [standby]" : "")
               + (granted == null ? "" : " last-granted=\"" + granted + "\""));
-      list.add("ticket")
-          .set("id", id)
-          .set("status", status)
-          .set("standby", ticket.standby())
-          .set("last-granted", granted);
+      XmlNode xml =
+          list.add("ticket")
+              .set("id", id)
+              .set("status", status)
+              .set("standby", ticket.standby())
+              .set("last-granted", granted);
+      if (view.shows(Show.CURRENT_ATTRIBUTES)) {
+        state.forEachAttribute(
+            (name, value) ->
+                xml.set(name, name.matches("status|standby|last-granted") ? null : value));
+      }
     }
     page.text.end();
   }
 
-  private String lastGranted(String ticket) {
+  private Element ticketState(String ticket) {
     return view.cluster().cib.childrenOf("status", "tickets").stream()
         .map(tickets -> tickets.child("ticket_state", "id", ticket))
-        .filter(state -> state != null && state.has("last-granted"))
-        .map(state -> page.times.calendar(Times.read(state, "last-granted")))
+        .filter(Objects::nonNull)
         .findFirst()
-        .orElse(null);
+        .orElseGet(() -> new Element("ticket_state"));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Writes resources as text: a line for a primitive, and a nested list for others (SO-10 to SO-20).
@@ -110,7 +111,7 @@ public final class ResourceText {
       return;
     }
     flags.addAll(collectiveFlags(view, group));
-    out.begin("Resource Group: " + group.id + suffix(flags));
+    out.begin("Resource Group: " + group.id + suffix(flags) + descriptionSuffix(view, group));
     if (view.shows(Show.BRIEF)) {
       new AgentCounts(view.with(Show.INACTIVE)).write(members, out);
     } else {
@@ -138,6 +139,10 @@ public final class ResourceText {
   /** Formats flags in parentheses after a space; empty if there are none. */
   static String suffix(List<String> flags) {
     return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
+  }
+
+  static String descriptionSuffix(View view, Resource resource) {
+    return suffix(Stream.ofNullable(view.description(resource)).toList());
   }
 
   static boolean isDisabled(Resource resource) {

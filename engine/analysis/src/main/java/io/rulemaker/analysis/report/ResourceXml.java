@@ -52,15 +52,21 @@ public record ResourceXml(View view) {
             .set("active", Activity.isActive(resource))
             .set("orphaned", resource.seen.removed())
             .set("blocked", unknown || resource.isBlocked())
+            .set("maintenance", maintenance(resource))
             .set("managed", resource.isManaged())
             .set("failed", resource.hasFailed())
             .set("failure_ignored", resource.seen.failureIgnored())
             .set("nodes_running_on", resource.seen.activeOn.size())
             .set("pending", monitoring ? "Monitoring" : null)
-            .set("locked_to", lock == null ? null : lock.node().name);
+            .set("locked_to", lock == null ? null : lock.node().name)
+            .set("description", view.description(resource));
     for (Node node : resource.seen.activeOn) {
       element.add("node").set("name", node.name).set("id", node.id).set("cached", node.online());
     }
+  }
+
+  private Boolean maintenance(Resource resource) {
+    return view.shows(Show.CURRENT_ATTRIBUTES) ? resource.seen.maintenance() : null;
   }
 
   private void addGroup(Group group, XmlNode parent) {
@@ -71,8 +77,10 @@ public record ResourceXml(View view) {
               .add("group")
               .set("id", group.id)
               .set("number_resources", group.members.size())
+              .set("maintenance", maintenance(group))
               .set("managed", group.isManaged())
-              .set("disabled", ResourceText.isDisabled(group));
+              .set("disabled", ResourceText.isDisabled(group))
+              .set("description", view.description(group));
       members.forEach(member -> add(member, element));
     }
   }
@@ -90,11 +98,13 @@ public record ResourceXml(View view) {
               .set("id", clone.id)
               .set("multi_state", clone.config.promotable())
               .set("unique", clone.isUnique())
+              .set("maintenance", maintenance(clone))
               .set("managed", clone.isManaged())
               .set("disabled", ResourceText.isDisabled(clone))
               .set("failed", clone.hasFailed())
               .set("failure_ignored", clone.seen.failureIgnored())
-              .set("target_role", target == Role.UNKNOWN ? null : targetRole(clone));
+              .set("target_role", target == Role.UNKNOWN ? null : targetRole(clone))
+              .set("description", view.description(clone));
       instances.forEach(each -> new ResourceXml(view.withAllResources()).add(each, element));
     }
   }
@@ -121,8 +131,10 @@ public record ResourceXml(View view) {
             .set("type", type)
             .set("image", bundle.settings().image())
             .set("unique", bundle.isUnique())
+            .set("maintenance", maintenance(bundle))
             .set("managed", bundle.isManaged())
-            .set("failed", bundle.hasFailed());
+            .set("failed", bundle.hasFailed())
+            .set("description", view.description(bundle));
     for (int number = 0; number < bundle.replicas.size(); number++) {
       List<Primitive> parts = view.parts(bundle.replicas.get(number));
       if (!parts.isEmpty()) {

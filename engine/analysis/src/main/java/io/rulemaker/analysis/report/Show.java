@@ -28,6 +28,10 @@ public enum Show {
   UNIFORM_FAILURES,
   /** Show fail counts that have no history, and the exit code of each failed operation. */
   ALL_FAILURES,
+  /** Show the description of every resource. */
+  DESCRIPTIONS,
+  /** Add the XML attributes that Pacemaker 3 has introduced. */
+  CURRENT_ATTRIBUTES,
   /** Show the descriptions of primitives and bundles in parentheses. */
   DESCRIPTIONS_IN_PARENTHESES,
   /** Flag a resource in maintenance as such, instead of as unmanaged. */

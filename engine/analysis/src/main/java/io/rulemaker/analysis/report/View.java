@@ -34,13 +34,15 @@ public record View(Cluster cluster, Selection selection, Set<Show> options, Unce
     return new View(cluster, Selection.ALL, Show.NATIVE).with(Show.PENDING);
   }
 
-  String exitText(int exitCode) {
+  /** Returns the name of an agent's exit code. */
+  public String exitText(int exitCode) {
     return shows(Show.CURRENT_RESULT_NAMES)
         ? ExitText.of(exitCode)
         : ResultText.ofExitCode(exitCode);
   }
 
-  String stateText(int state) {
+  /** Returns the name of an execution state. */
+  public String stateText(int state) {
     return shows(Show.CURRENT_RESULT_NAMES) ? ExitText.ofState(state) : ResultText.ofState(state);
   }
 
@@ -63,6 +65,13 @@ public record View(Cluster cluster, Selection selection, Set<Show> options, Unce
     Set<Show> more = EnumSet.of(option);
     more.addAll(options);
     return new View(cluster, selection, more, unknown);
+  }
+
+  /** Returns the description of a resource, or null if it has none or the view omits it. */
+  String description(Resource resource) {
+    return shows(Show.DESCRIPTIONS) || shows(Show.CURRENT_ATTRIBUTES) && shows(Show.WITHOUT_NODE)
+        ? resource.config.definition().get("description")
+        : null;
   }
 
   View withAllResources() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** An element of XML output. Unlike an element of the CIB, it can contain text. */
 public final class XmlNode {
@@ -50,6 +51,11 @@ public final class XmlNode {
   public XmlNode add(XmlNode child) {
     children.add(child);
     return child;
+  }
+
+  /** Returns the children with a name. */
+  public Stream<XmlNode> children(String childName) {
+    return children.stream().filter(child -> child.name.equals(childName));
   }
 
   /** Sets the text of an element without children, and returns this element. */

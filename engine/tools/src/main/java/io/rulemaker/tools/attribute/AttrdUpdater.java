@@ -2,10 +2,12 @@ package io.rulemaker.tools.attribute;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,12 +19,19 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(description = "Read and change transient node attributes.")
 public final class AttrdUpdater extends Tool {
   @Mixin final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final WaitOption waitOption = new WaitOption();
 
   @Option(
       names = {"-n", "--name"},
       paramLabel = "NAME",
       description = "Name of the attribute to query or change.")
   private String name;
+
+  @Option(
+      names = {"-P", "--pattern"},
+      paramLabel = "REGEX",
+      description = "Change all attributes of the node whose names match this regular expression.")
+  private String pattern;
 
   @Option(
       names = {"-U", "--update", "-v", "-B", "--update-both"},
@@ -95,7 +104,7 @@ public final class AttrdUpdater extends Tool {
         > 1) {
       throw ExitStatus.USAGE.exception("Specify only one command");
     }
-    if (name == null && !refresh) {
+    if (name == null && !refresh && (pattern == null || (value == null && !delete))) {
       throw ExitStatus.USAGE.exception("Command requires --name argument");
     }
     long delayMs =
@@ -108,12 +117,21 @@ public final class AttrdUpdater extends Tool {
     Element cib = call.live().admin().state().cib();
     if (value != null || delete) {
       String target = KnownNode.canonicalName(cib, TargetNode.name(call, node));
-      new LiveAttributes(call.live(), cib)
-          .set(new LiveAttributes.Update(target, name, value, set, hidden, delayMs));
+      for (String each : pattern == null ? List.of(name) : matchingNames(cib, target)) {
+        new LiveAttributes(call.live(), cib)
+            .set(new LiveAttributes.Update(target, each, value, set, hidden, delayMs));
+      }
     } else if (!refresh && !updateDelay) {
       print(cib);
     }
     return ExitStatus.OK;
+  }
+
+  private List<String> matchingNames(Element cib, String target) {
+    call.process().requireOwnProcess(); // A match can take exponential time.
+    return NodeState.of(cib, target).attributes().keySet().stream()
+        .filter(CrmAttribute.matcher(pattern))
+        .toList();
   }
 
   private void print(Element cib) {

@@ -3,6 +3,7 @@ package io.rulemaker.tools.attribute;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
@@ -69,7 +70,11 @@ record AttributeCommand(
         throw ExitStatus.NOSUCH.exception(NOT_FOUND);
       }
       print(selector.name(), defaultValue)
-          .set("host", selector.node() == null ? null : selector.node().name());
+          .set(
+              "host",
+              selector.node() == null || PacemakerRelease.isVersion3()
+                  ? null
+                  : selector.node().name());
     }
   }
 

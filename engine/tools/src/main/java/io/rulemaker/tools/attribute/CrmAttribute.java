@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(description = "Read and change cluster options and node attributes.")
 public final class CrmAttribute extends AttributeTool {
   @Mixin final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final WaitOption waitOption = new WaitOption();
 
   @Option(
       names = {"-P", "--pattern"},
@@ -133,9 +134,9 @@ public final class CrmAttribute extends AttributeTool {
       return perform(command, defaultValue);
     }
     if (!isChange) {
-      command.query(names(), command.find(any -> true).isEmpty() ? defaultValue : null);
+      command.query(matcher(pattern), command.find(any -> true).isEmpty() ? defaultValue : null);
     } else if (PacemakerRelease.isVersion3()) {
-      command.forNames(names()).forEach(each -> perform(each, null));
+      command.forNames(matcher(pattern)).forEach(each -> perform(each, null));
     } else if (section == Section.STATUS) {
       changeMatches(command);
     } else {
@@ -165,11 +166,11 @@ public final class CrmAttribute extends AttributeTool {
       throw ExitStatus.NOSUCH.exception(AttributeCommand.NOT_FOUND);
     }
     if (!call.isOnFile() || count > 1) {
-      command.forNames(names()).forEach(each -> perform(each, null));
+      command.forNames(matcher(pattern)).forEach(each -> perform(each, null));
     }
   }
 
-  private Predicate<String> names() {
+  static Predicate<String> matcher(String pattern) {
     try {
       return Pattern.compile(pattern).asPredicate();
     } catch (PatternSyntaxException e) {

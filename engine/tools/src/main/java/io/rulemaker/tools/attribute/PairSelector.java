@@ -1,5 +1,6 @@
 package io.rulemaker.tools.attribute;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Increment;
@@ -63,7 +64,8 @@ record PairSelector(
         section
             .owner(cib, node)
             .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NO_SUCH_OBJECT));
-    String pairId = id != null ? id : (set + "-" + name).replaceAll("[:#]", ".");
+    String replaced = PacemakerRelease.isVersion3() ? "[^\\p{L}\\p{N}._-]" : "[:#]";
+    String pairId = id != null ? id : (set + "-" + name).replaceAll(replaced, ".");
     return owner.getOrCreateChild(setTag(), set).getOrCreateChild("nvpair", pairId);
   }
 

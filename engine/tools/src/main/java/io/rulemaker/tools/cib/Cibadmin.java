@@ -249,7 +249,7 @@ public final class Cibadmin extends Tool {
     Element report = new Element("failed");
     report
         .add("failed_update", object.id())
-        .set("object_type", object.name())
+        .set(PacemakerRelease.isVersion3() ? "object-type" : "object_type", object.name())
         .set("operation", "cib_create")
         .set("reason", failure.message())
         .add(object.copy());

@@ -73,8 +73,9 @@ public final class CrmVerify extends Tool {
 
   private ExitStatus verify(Element cib) {
     if (!cib.is("cib")) {
-      throw ExitStatus.PROTOCOL.exception(
-          "This tool can only check complete configurations (i.e. those starting with <cib>).");
+      throw invalidInput(ExitStatus.PROTOCOL)
+          .exception(
+              "This tool can only check complete configurations (i.e. those starting with <cib>).");
     }
     if (copy != null) {
       CibXml.write(cib, copy, call.process());
@@ -128,6 +129,10 @@ public final class CrmVerify extends Tool {
         verdict + (verbose.length == 0 && !reportsInXml() ? "\n-V may provide more details" : ""));
   }
 
+  private static ExitStatus invalidInput(ExitStatus inVersion2) {
+    return PacemakerRelease.isVersion3() ? ExitStatus.CONFIG : inVersion2;
+  }
+
   private Element read() {
     if (live) {
       try {
@@ -140,15 +145,21 @@ public final class CrmVerify extends Tool {
     }
     if (file != null) {
       return CibXml.read(file, call.process())
-          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input file: %s", file));
+          .orElseThrow(
+              () ->
+                  invalidInput(ExitStatus.ERROR).exception("Couldn't parse input file: %s", file));
     }
     if (text != null) {
       return CibXml.parse(text)
-          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input string: %s", text));
+          .orElseThrow(
+              () ->
+                  invalidInput(ExitStatus.ERROR)
+                      .exception("Couldn't parse input string: %s", text));
     }
     if (pipe) {
       return CibXml.read(null, call.process())
-          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input from STDIN."));
+          .orElseThrow(
+              () -> invalidInput(ExitStatus.ERROR).exception("Couldn't parse input from STDIN."));
     }
     throw ExitStatus.ERROR.exception(
         "No configuration source specified.  Use --help for usage information.");

@@ -12,6 +12,7 @@ import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.report.Selection;
+import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
@@ -205,7 +206,15 @@ public final class CrmMon extends Tool {
     }
     OutlineWriter writer = new OutlineWriter(line -> text.append(line).append('\n'));
     write(status, sections, new Page(writer, xml, times));
+    if (!isOnFile() && PacemakerRelease.isVersion3()) {
+      xml.children("summary").forEach(this::addLiveAttributes);
+    }
     output.print(legacyXml ? xml.toString() : text.toString());
+  }
+
+  private void addLiveAttributes(XmlNode summary) {
+    summary.children("stack").forEach(stack -> stack.set("pacemakerd-state", "running"));
+    summary.children("last_update").forEach(time -> time.set("origin", call.live().localNode()));
   }
 
   private static XmlNode legacyRoot() {
@@ -218,7 +227,10 @@ public final class CrmMon extends Tool {
       call.process().printError(CibSchema.DISABLED + "\n");
     }
     Selection selection = Selection.of(cluster, display.node, display.resource);
-    View view = new View(cluster, selection, display.options(isXml()));
+    View view =
+        PacemakerRelease.EMULATED
+            .view(cluster, display.options(isXml()).toArray(Show[]::new))
+            .with(selection);
     FencingSection fencing =
         new FencingSection(
             selection, page, status.state().fencings(), display.showsFullFenceHistory(isXml()));

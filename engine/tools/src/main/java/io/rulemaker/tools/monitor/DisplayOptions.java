@@ -1,5 +1,6 @@
 package io.rulemaker.tools.monitor;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.report.Show;
 import io.rulemaker.tools.common.ExitStatus;
@@ -77,6 +78,14 @@ final class DisplayOptions {
       description = "Show node IDs, clone instances and implicit resources.")
   void detail(boolean given) {
     options.addAll(List.of(Show.DETAIL, Show.FAILURE_FIELDS, Show.IMPLICIT));
+    if (PacemakerRelease.isVersion3()) {
+      descriptions(given);
+    }
+  }
+
+  @Option(names = "--show-description", description = "Show the descriptions of resources.")
+  void descriptions(boolean given) {
+    options.addAll(List.of(Show.DESCRIPTIONS, Show.DESCRIPTIONS_IN_PARENTHESES));
   }
 
   @Option(

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Increment;
 import io.rulemaker.scheduler.config.NvSets;
@@ -161,8 +162,15 @@ final class Attributes {
       return;
     }
     reportDuplicates(resource);
-    String owner = owners(resource, "delete").get(0);
+    List<String> owners = owners(resource, "delete");
+    (PacemakerRelease.isVersion3() ? owners : owners.subList(0, 1)).forEach(this::delete);
+  }
+
+  private void delete(String owner) {
     Element pair = unique(owner).orElse(null);
+    if (pair == null && PacemakerRelease.isVersion3()) {
+      throw Request.failure(ExitStatus.NOSUCH);
+    }
     if (pair != null) {
       request.edit(
           configuration ->

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import com.google.common.collect.Lists;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
@@ -176,7 +177,9 @@ final class ConstraintTree {
         .set("score", Score.text(colocation.score()))
         .set(
             "node-attribute",
-            "#uname".equals(colocation.attribute()) ? null : colocation.attribute())
+            "#uname".equals(colocation.attribute()) && !PacemakerRelease.isVersion3()
+                ? null
+                : colocation.attribute())
         .set("rsc-role", roleText(colocation.dependentRole()))
         .set("with-rsc-role", roleText(colocation.primaryRole()));
   }

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import com.google.common.collect.Lists;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.ResourceText;
 import io.rulemaker.analysis.report.ResourceXml;
@@ -27,7 +28,9 @@ record Listings(Request request) {
   }
 
   void tree() {
-    View view = View.of(request.cluster(), Show.INACTIVE, Show.PENDING, Show.WITHOUT_NODE);
+    View view =
+        PacemakerRelease.EMULATED.view(
+            request.cluster(), Show.INACTIVE, Show.PENDING, Show.WITHOUT_NODE);
     XmlNode xml = request.output.xml().add(new ResourceXml(view).all());
     OutlineWriter out = new OutlineWriter(request.output::line);
     out.begin("Full List of Resources");
@@ -40,7 +43,7 @@ record Listings(Request request) {
 
   /** Returns the state of a resource in one line, without its node. */
   String summary(Resource resource) {
-    View view = View.of(request.cluster(), Show.PENDING, Show.WITHOUT_NODE);
+    View view = PacemakerRelease.EMULATED.view(request.cluster(), Show.PENDING, Show.WITHOUT_NODE);
     return resource instanceof Primitive primitive
         ? new ResourceText(view).line(primitive)
         : resource.id;
@@ -80,7 +83,7 @@ record Listings(Request request) {
     }
     XmlNode xml = request.output.xml().add("resource_config");
     String text = CibXml.text(definition);
-    View view = View.of(request.cluster(), Show.PENDING);
+    View view = PacemakerRelease.EMULATED.view(request.cluster(), Show.PENDING);
     OutlineWriter out = request.list("Resource Config");
     if (!resource.config.internal()) {
       new ResourceText(view).write(resource, out);

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.ResolvedSecrets;
@@ -11,6 +12,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.controller.port.OperationRequest;
@@ -236,7 +238,7 @@ final class ManualRun {
       throw Request.failure(late ? ExitStatus.ERROR : ExitStatus.NOT_INSTALLED);
     }
     int code = exitCode(outcome);
-    String text = ResultText.ofExitCode(code);
+    String text = PacemakerRelease.isVersion3() ? ExitText.of(code) : ResultText.ofExitCode(code);
     String reason =
         outcome
             .errors()
@@ -251,7 +253,7 @@ final class ManualRun {
         .set("code", code)
         .set("message", text)
         .set("execution_code", 0)
-        .set("execution_message", "complete")
+        .set("execution_message", PacemakerRelease.isVersion3() ? "Done" : "complete")
         .set("reason", reason);
     if (!outcome.output().isEmpty() || !outcome.errors().isEmpty()) {
       XmlNode command = xml.add("command").set("code", code);

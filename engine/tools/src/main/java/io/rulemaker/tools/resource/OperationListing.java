@@ -1,11 +1,11 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
-import io.rulemaker.cib.value.ResultText;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -90,7 +90,10 @@ record OperationListing(Request request) {
   private String describe(Element entry, Node node, XmlNode xml) {
     String id = entry.parent().id();
     String key = entry.get("operation_key", entry.id());
-    String status = ResultText.ofState(Integers.parse(entry.get("op-status"), -1));
+    String status =
+        PacemakerRelease.EMULATED
+            .view(request.cluster())
+            .stateText(Integers.parse(entry.get("op-status"), -1));
     xml.set("op", key)
         .set("node", node.name)
         .set("call", entry.get("call-id"))

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Show;
@@ -31,7 +32,7 @@ final class SimulationText extends SimulationPrinter {
 
   @Override
   protected View view(Cluster cluster) {
-    return View.of(cluster, Show.INACTIVE, Show.FAILURE_FIELDS);
+    return PacemakerRelease.EMULATED.view(cluster, Show.INACTIVE, Show.FAILURE_FIELDS);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.View;
@@ -41,7 +42,8 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
-    writeStatus("cluster_status", View.of(cluster, Show.INACTIVE, Show.PENDING));
+    writeStatus(
+        "cluster_status", PacemakerRelease.EMULATED.view(cluster, Show.INACTIVE, Show.PENDING));
   }
 
   @Override
@@ -160,7 +162,7 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void revised(Cluster cluster, EffectiveTime time) {
-    writeStatus("revised_cluster_status", View.of(cluster, Show.INACTIVE));
+    writeStatus("revised_cluster_status", PacemakerRelease.EMULATED.view(cluster, Show.INACTIVE));
   }
 
   @Override
