@@ -184,7 +184,7 @@ class Debian13LabTest {
   private void printTimes(String product) throws LabException {
     for (String command :
         List.of(
-            "pcs resource create t$0 ocf:heartbeat:Dummy",
+            "pcs resource create timed$0 ocf:heartbeat:Dummy",
             "pcs stonith list",
             "crm configure verify")) {
       long[] timesMs = new long[3];
