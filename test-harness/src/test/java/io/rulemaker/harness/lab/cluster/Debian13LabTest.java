@@ -248,6 +248,9 @@ class Debian13LabTest {
             .findAll(each -> !GENERATED.contains(each.get("name", "")))) {
       Map<String, String> attributes = new TreeMap<>();
       element.forEachAttribute(attributes::put);
+      if (element.get("id", "").startsWith("cli-")) {
+        attributes.replace("end", "TIME"); // The lifetime of a move starts when the command runs.
+      }
       if (!attributes.isEmpty()) {
         String line = element.parent().id() + "/" + element.name() + attributes;
         lines.add(line + " after " + previous);
