@@ -27,6 +27,14 @@ final class LabTestbed implements Testbed, AutoCloseable {
   private static final int DISK_MEGABYTES = 256;
   private static final AtomicInteger LABS = new AtomicInteger();
 
+  /** crmsh 5 asks systemd whether the cluster is running, but these hosts do not boot systemd. */
+  private static final String SYSTEMCTL =
+      """
+      #!/bin/sh
+      case "$*" in *is-active*pacemaker*) exit 0 ;; esac
+      exec /usr/bin/systemctl "$@"
+      """;
+
   private final Lab lab;
   private final Product product;
   private final ClusterStack stack;
@@ -69,6 +77,9 @@ final class LabTestbed implements Testbed, AutoCloseable {
   private void setUp(Procedure procedure) throws LabException {
     for (String node : Procedure.NODES) {
       services.installAgents(node);
+      if (lab.plan().root() != null) {
+        lab.write(node, "/usr/local/bin/systemctl", "755", SYSTEMCTL);
+      }
     }
     start(Procedure.NODES);
     awaitIdle("the first start");
