@@ -93,6 +93,7 @@ class Pacemaker3OptionsTest {
         .forEach(name -> NodeState.of(calls.cluster.cib, "n1").setAttribute(name, "1"));
     assertEquals(2, calls.commands("attrd_updater --pattern ^link --update 0").size());
     assertEquals(64, calls.run("attrd_updater --pattern ^link --query").code());
+    assertEquals(64, calls.run("attrd_updater --pattern ^link --name site --update 0").code());
   }
 
   @Test

@@ -104,6 +104,9 @@ public final class AttrdUpdater extends Tool {
         > 1) {
       throw ExitStatus.USAGE.exception("Specify only one command");
     }
+    if (name != null && pattern != null) {
+      throw ExitStatus.USAGE.exception("Specify either --name or --pattern");
+    }
     if (name == null && !refresh && (pattern == null || (value == null && !delete))) {
       throw ExitStatus.USAGE.exception("Command requires --name argument");
     }
