@@ -39,6 +39,10 @@ final class UnmanagedResources {
     if (clone == null) {
       return resource == null || !resource.id().equals(instance);
     }
+    if (resource.id().equals(instance)
+        && "true".equals(NameValueBlocks.get(clone, "meta_attributes", "globally-unique"))) {
+      return true; // ST-22: the instances of a unique clone have numbers.
+    }
     String max = NameValueBlocks.get(clone, "meta_attributes", "clone-max");
     return activeOn.size() > Integers.parse(max, Integer.MAX_VALUE);
   }

@@ -165,6 +165,19 @@ class SafetyCheckerTest {
   }
 
   @Test
+  void formerPrimitiveOfUniqueCloneIsAnOrphan() throws CibException {
+    String clone = "property stop-orphan-resources=false\nprimitive db Dummy\nclone c db";
+    MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
+    start("n1");
+
+    decideShutdownOfN1(clone + " meta globally-unique=true");
+    assertDoesNotThrow(() -> safety.left("n1", leave));
+
+    decideShutdownOfN1(clone);
+    assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
+  }
+
+  @Test
   void maintenanceOfLostHolderKeepsResourceUnmanagedUntilItIsFenced() throws CibException {
     String n2InMaintenance = "node 2: n2 attributes maintenance=true\nprimitive db Dummy";
     MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
