@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Effect.PerformOperation;
@@ -66,6 +67,21 @@ class MissedMessagesTest {
     assertTrue(knowsRack(other), cluster.describe());
   }
 
+  /** The bus may repeat a heartbeat that was sent before the follower was admitted. */
+  @Test
+  void repeatedOldHeartbeatDoesNotDropFollower() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
+    ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
+    MemberMessage.Heartbeat old = heartbeat(cluster, leader.state().term(), version, "a", "b");
+    cluster.run(ScriptedCluster.LEASE_MS);
+
+    other.step(new MessageReceived("a", old));
+
+    assertEquals("a", other.state().leader());
+  }
+
   /**
    * Makes the follower briefly assume that it was dropped from the partition, so that it ignores
    * the leader's messages.
@@ -75,6 +91,7 @@ class MissedMessagesTest {
     ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
     long term = leader.state().term();
     other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b")));
+    assertNull(other.state().leader());
   }
 
   private static MemberMessage.Heartbeat heartbeat(

@@ -122,6 +122,7 @@ final class LeaderMessageHandler {
     return new Follower(
         leader,
         heartbeat.term(),
+        heartbeat.sentMs(),
         untilMs,
         heartbeat.validUntilMs(self.instance()),
         heartbeat.quorate(),

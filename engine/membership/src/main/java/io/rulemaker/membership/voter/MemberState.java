@@ -23,13 +23,20 @@ sealed interface MemberState {
   /**
    * The member accepts the actions and updates of a leader.
    *
+   * @param sentMs when the last heartbeat was sent, on the leader's clock
    * @param untilMs the monotonic time at which it abandons the leader unless a heartbeat renews it
    * @param leaseUntilMs the monotonic time after which the last heartbeat may be outdated
    * @param quorate whether the leader has quorum, according to its last heartbeat
    * @param fenced whether this member is being fenced, according to that heartbeat
    */
   record Follower(
-      String leader, long term, long untilMs, long leaseUntilMs, boolean quorate, boolean fenced)
+      String leader,
+      long term,
+      long sentMs,
+      long untilMs,
+      long leaseUntilMs,
+      boolean quorate,
+      boolean fenced)
       implements MemberState {}
 
   /** The member leads the members that voted for it, whether or not they form a quorum. */

@@ -172,7 +172,8 @@ final class Role {
       boolean voteStored = disk.durable().promised() == heartbeat.term();
       if (voteStored && heartbeat.followers().contains(self.name())) {
         follow(sender, heartbeat);
-      } else if (state.follower() != null) {
+      } else if (state.follower() != null && heartbeat.sentMs() >= state.follower().sentMs()) {
+        // An older heartbeat is a duplicate from before the admission.
         state.transitionTo(new Voted(sender, null)); // The leader will request the vote again.
         // The Hello prompts any candidate that this member rejected to retry.
         view.broadcastHello();

@@ -74,7 +74,7 @@ class QuorumStateTest {
   }
 
   private static Follower followerOf(String leader) {
-    return new Follower(leader, 64, 3_000, 1_000, /* quorate= */ true, /* fenced= */ false);
+    return new Follower(leader, 64, 0, 3_000, 1_000, /* quorate= */ true, /* fenced= */ false);
   }
 
   private static QuorumState after(List<MemberState> path) {
