@@ -186,7 +186,15 @@ public final class Replication {
     }
   }
 
+  /**
+   * Starts a step of a voter change. If the CIB is from an earlier term, only rewrites it: the
+   * previous step may have reached no quorum, and the caller asks again after the commit.
+   */
   public void changeVoters(Voters voters) {
+    if (!committed.isWrittenIn(term)) {
+      add(new ConfigurationChange(null, "updated the cluster-maintained properties", null));
+      return;
+    }
     invariants.checkVoterChange(voters);
     String what = voters.before() == null ? "completed a voter change" : "began a voter change";
     ConfigurationChange change = new ConfigurationChange(committed.configuration(), what, null);
