@@ -31,6 +31,15 @@ final class BareHosts {
     return packaged("rulemaker_.*", "deb");
   }
 
+  /**
+   * Returns the Debian package to upgrade from, which the environment variable {@code
+   * PACKAGE_BEFORE} names. The default is the package under test.
+   */
+  static Path packagedBefore() throws IOException {
+    String before = System.getenv("PACKAGE_BEFORE");
+    return before == null ? packaged() : Path.of(before);
+  }
+
   /** Returns the package file with the given name pattern and file extension. */
   static Path packaged(String name, String kind) throws IOException {
     Path directory = Path.of("..", "target", "packages");

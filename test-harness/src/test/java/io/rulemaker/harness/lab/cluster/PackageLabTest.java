@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the package built by {@code ./package} on hosts that have systemd but neither Java nor this
- * checkout. The environment variable {@code PACKAGE_BEFORE} names the package to upgrade from; the
- * default is the package under test.
+ * checkout.
  */
 @Tag("long")
 class PackageLabTest {
@@ -43,11 +42,9 @@ class PackageLabTest {
   private Lab lab;
 
   private void bareHosts(int count) throws LabException, IOException {
-    Path after = BareHosts.packaged();
-    String before = System.getenv("PACKAGE_BEFORE");
     lab = BareHosts.boot("package", WebCluster.hosts(count));
-    BareHosts.share(lab, after, "after.deb");
-    BareHosts.share(lab, before == null ? after : Path.of(before), "before.deb");
+    BareHosts.share(lab, BareHosts.packaged(), "after.deb");
+    BareHosts.share(lab, BareHosts.packagedBefore(), "before.deb");
   }
 
   @AfterEach

@@ -22,7 +22,11 @@ record PackagedHosts(Lab lab) implements AutoCloseable {
       """;
 
   static PackagedHosts boot(String name, int count) throws LabException, IOException {
-    Path file = BareHosts.packaged();
+    return boot(name, count, BareHosts.packaged());
+  }
+
+  /** Boots hosts that have the given Debian package installed. */
+  static PackagedHosts boot(String name, int count, Path file) throws LabException, IOException {
     PackagedHosts hosts = new PackagedHosts(BareHosts.boot(name, LabPlan.numbered(count)));
     try {
       BareHosts.share(hosts.lab, file, "rulemaker.deb");
