@@ -11,6 +11,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.controller.status.OperationHistory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,26 @@ class CleanUpTest extends ControllerSteps {
     run();
 
     assertEquals(List.of("n1"), nodesWithMonitor());
+  }
+
+  /** Its entry would keep the resource banned, and a later stop would lift the ban unnoticed. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 6})
+  void clearingAFailureForgetsTheProbeThatBansTheResource(int exitCode) {
+    cluster(false);
+    answer(open.get(0), OperationResult.done(exitCode));
+    OperationHistory history =
+        new OperationHistory(
+            controller.cib().descendants("lrm_rsc_op").stream()
+                .filter(entry -> entry.id().equals("db_last_failure_0"))
+                .findFirst()
+                .orElseThrow()
+                .parent()
+                .copy());
+
+    assertTrue(history.removeFailure());
+
+    assertEquals(List.of(), history.entries());
   }
 
   @Test

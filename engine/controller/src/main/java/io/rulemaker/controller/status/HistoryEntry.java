@@ -61,6 +61,14 @@ public record HistoryEntry(Element xml) {
         && (exitCode() == ExitCode.INVALID_PARAMETER || exitCode() == ExitCode.NOT_INSTALLED);
   }
 
+  /** Returns whether this is a probe with a hard or fatal error, which bans the resource. */
+  boolean isBanningProbe() {
+    return task() == Task.MONITOR
+        && !isRecurring()
+        && exitCode() >= ExitCode.INVALID_PARAMETER
+        && exitCode() <= ExitCode.NOT_CONFIGURED;
+  }
+
   /** Returns whether this entry is the one that retains the last failure of a resource. */
   public boolean isLastFailureOf(String resource) {
     return id().equals(resource + "_last_failure_0");

@@ -81,8 +81,9 @@ public record OperationHistory(Element xml) {
   }
 
   /**
-   * Removes the last failure and the earlier result of its operation. A masked probe is removed too
-   * if nothing else is known, so that it is repeated. Returns false if there is no failure.
+   * Removes the last failure and the earlier result of its operation. A probe that bans the
+   * resource is removed too if nothing else is known, so that it is repeated. Returns false if
+   * there is no failure.
    */
   public boolean removeFailure() {
     HistoryEntry failure = entry(resource() + "_last_failure_0");
@@ -92,7 +93,7 @@ public record OperationHistory(Element xml) {
       if (result != null && result.isRecurring() && result.callId() < failure.callId()) {
         result.remove();
       }
-      if (entries().stream().allMatch(HistoryEntry::isMaskedProbe)) {
+      if (entries().stream().allMatch(HistoryEntry::isBanningProbe)) {
         entries().forEach(HistoryEntry::remove);
       }
     }
