@@ -168,3 +168,12 @@
     - class: io.rulemaker.controller.Members
       find: 'int number = next;'
       replace: 'int number = 0;'
+
+- name: voters-changed-before-own-commit
+  safeguard: A leader changes the voters only after it has committed a CIB in its own term.
+  section: membership-changes
+  test: io.rulemaker.membership.VoterChangesTest#newLeaderReplicatesFirstStepOfVoterChangeBeforeItWritesSecond
+  edits:
+    - class: io.rulemaker.membership.leader.replication.Replication
+      find: 'public void changeVoters(Voters voters) { if (!committed.isWrittenIn(term))'
+      replace: 'public void changeVoters(Voters voters) { if (false)'

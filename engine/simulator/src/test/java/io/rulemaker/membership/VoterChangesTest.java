@@ -106,6 +106,37 @@ class VoterChangesTest {
   }
 
   @Test
+  void newLeaderReplicatesFirstStepOfVoterChangeBeforeItWritesSecond() {
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    cluster.machine("c").powerOff();
+    cluster.run(WINDOW_MS - 1_000);
+    b.diskWorks(false);
+    cluster.until(() -> isChangingVoters(a));
+    b.powerOff();
+    b.diskWorks(true);
+    assertFalse(isChangingVoters(b));
+
+    // The decision defers the admission of b, but not the periodic tasks of the new leader.
+    cluster.virtual.setDecisionDuration(WINDOW_MS);
+    a.kill();
+    a.start();
+    cluster.until(() -> "a".equals(a.state().leader()));
+    cluster.setDiskLatency(50);
+    b.start();
+    cluster.until(() -> isChangingVoters(b) || !isChangingVoters(a));
+
+    assertTrue(isChangingVoters(a), "the second step waits until a quorum has stored the first");
+    cluster.until(() -> !isChangingVoters(b));
+    assertEquals("a b", voters(cluster, "b"));
+  }
+
+  private static boolean isChangingVoters(ScriptedCluster.Machine machine) {
+    return machine.disk().cib().get("expected-voters-before") != null;
+  }
+
+  @Test
   void keepsSingleQuoratePartitionWhenSomeMembersMissVoterChange() {
     ScriptedCluster cluster =
         cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c", "d", "e");
