@@ -3,6 +3,7 @@ package io.rulemaker.transport.kafka;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.UUID;
 
 /**
@@ -14,8 +15,17 @@ final class InstanceNames {
   private InstanceNames() {}
 
   static String next(Path key) {
-    String boot = kernelValue("random/boot_id") + key.toAbsolutePath();
+    String boot = kernelValue("random/boot_id") + inodeOf(key.toAbsolutePath().getParent());
     return "%s@%s/%08x".formatted(UUID.randomUUID(), kernelValue("hostname"), boot.hashCode());
+  }
+
+  /** Distinguishes a directory from its copy in a cloned container, which shares the boot ID. */
+  private static Object inodeOf(Path directory) {
+    try {
+      return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      return UUID.randomUUID();
+    }
   }
 
   private static String kernelValue(String name) {
