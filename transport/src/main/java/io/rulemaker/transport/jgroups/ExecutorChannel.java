@@ -35,6 +35,7 @@ public final class ExecutorChannel extends DirectChannel {
   /** The links that have a thread. */
   private final Set<Link> served = new HashSet<>();
 
+  private final LinkFailures attempts = new LinkFailures();
   private final Map<Link, String> failures = new ConcurrentHashMap<>();
   private boolean closed;
 
@@ -103,13 +104,15 @@ public final class ExecutorChannel extends DirectChannel {
       socket.setSoTimeout(TlsSockets.HANDSHAKE_TIMEOUT_MS);
       List<String> own = addresses.stream().limit(theirs.size()).map(Addresses::text).toList();
       sessions.connect(link.member(), link.number(), socket, own, theirs);
+      attempts.remove(link.member(), link.number());
       failures.remove(link);
       return RETRY_MS;
     } catch (IOException | IllegalArgumentException e) {
       Optional<String> rejection =
           Optional.ofNullable(reached)
               .flatMap(address -> sockets.rejection(link.member(), address));
-      failures.put(link, LinkFailures.text(e, rejection));
+      attempts.add(link.member(), link.number(), e);
+      failures.put(link, attempts.text(link.member(), link.number(), rejection));
       return reached != null ? HANDSHAKE_RETRY_MS : RETRY_MS;
     }
   }

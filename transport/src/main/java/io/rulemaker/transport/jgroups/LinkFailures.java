@@ -10,6 +10,8 @@ import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.apache.camel.util.function.ThrowingRunnable;
 import org.jgroups.Address;
@@ -18,24 +20,62 @@ import org.jgroups.Address;
 final class LinkFailures {
   static final String UNRESOLVED = "the host name cannot be resolved; fix DNS or /etc/hosts";
 
-  private final Map<LinkId, Exception> latest = new ConcurrentHashMap<>();
+  private static final String REFUSED =
+      "connection refused: the node service is not listening. Run 'systemctl start rulemaker' on that host; if it is running, check the address and the firewall";
+  private static final String NO_RESPONSE =
+      "no response: the host is down, or blocked by a firewall. Power it on, or open the port for TCP and UDP";
 
-  private record LinkId(Address member, int link) {}
+  /** A firewall limits the rate of its rejections, so the attempts between them time out. */
+  private static final long REFUSAL_VALID_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Map<LinkId, Failure> latest = new ConcurrentHashMap<>();
+  private final LongSupplier monotonicNs;
+
+  /** A link to a member, which is identified by its name or its JGroups address. */
+  private record LinkId(Object member, int link) {}
+
+  private record Failure(Exception thrown, long atNs) {
+    boolean explains(Failure later) {
+      return later.atNs - atNs < REFUSAL_VALID_NS
+          && text(thrown, Optional.empty()).equals(REFUSED)
+          && text(later.thrown, Optional.empty()).equals(NO_RESPONSE);
+    }
+  }
+
+  LinkFailures() {
+    this(System::nanoTime);
+  }
+
+  LinkFailures(LongSupplier monotonicNs) {
+    this.monotonicNs = monotonicNs;
+  }
 
   void record(Address member, int link, ThrowingRunnable<Exception> attempt) throws Exception {
     try {
       attempt.run();
     } catch (Exception e) { // JGroups declares the generic Exception.
-      latest.put(new LinkId(member, link), e);
+      add(member, link, e);
       throw e;
     }
     if (!latest.isEmpty()) {
-      latest.remove(new LinkId(member, link));
+      remove(member, link);
     }
   }
 
-  String text(Address member, int link, Optional<String> rejection) {
-    return text(latest.get(new LinkId(member, link)), rejection);
+  void add(Object member, int link, Exception thrown) {
+    latest.merge(
+        new LinkId(member, link),
+        new Failure(thrown, monotonicNs.getAsLong()),
+        (earlier, later) -> earlier.explains(later) ? earlier : later);
+  }
+
+  void remove(Object member, int link) {
+    latest.remove(new LinkId(member, link));
+  }
+
+  String text(Object member, int link, Optional<String> rejection) {
+    Failure failure = latest.get(new LinkId(member, link));
+    return text(failure == null ? null : failure.thrown(), rejection);
   }
 
   /**
@@ -44,7 +84,7 @@ final class LinkFailures {
    * @param thrown the error of the last attempt; null if there was none
    * @param rejection the result of {@link TlsSockets#rejection}
    */
-  static String text(Exception thrown, Optional<String> rejection) {
+  private static String text(Exception thrown, Optional<String> rejection) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException) {
         return UNRESOLVED;
@@ -53,12 +93,12 @@ final class LinkFailures {
         return "no route to the network: correct the address in node.yaml, or add a route";
       }
       if (cause instanceof ConnectException && !isTimeoutError(cause)) {
-        return "connection refused: the node service is not listening. Run 'systemctl start rulemaker' on that host; if it is running, check the address and the firewall";
+        return REFUSED;
       }
       if (cause instanceof SocketTimeoutException
           || cause instanceof NoRouteToHostException
           || isTimeoutError(cause)) {
-        return "no response: the host is down, or blocked by a firewall. Power it on, or open the port for TCP and UDP";
+        return NO_RESPONSE;
       }
       if (cause instanceof GeneralSecurityException) {
         return PeerLink.REJECTED + cause.getMessage();
