@@ -286,7 +286,11 @@ public final class KafkaChannel implements MemberChannel {
       return;
     }
     if (silence.ms() > settings.silenceLimitMs()) {
-      views.reportIsolated(diagnosis.latest(settings));
+      if (identity.isOutdated()) { // It rejects its own heartbeats, whatever the brokers do.
+        views.reportIsolated(rejections.links(List.of(), settings));
+      } else {
+        views.reportIsolated(diagnosis.latest(settings));
+      }
       return;
     }
     diagnosis.reset();
@@ -295,7 +299,7 @@ public final class KafkaChannel implements MemberChannel {
       return;
     }
     if (identity.isOutdated()) {
-      views.reportLinks(rejections.links(List.of(), settings)); // It rejects its own heartbeats.
+      views.reportLinks(rejections.links(List.of(), settings));
     }
     if (!settings.executor()
         && !clients.presence().isJoining()

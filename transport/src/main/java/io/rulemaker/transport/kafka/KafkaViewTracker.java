@@ -30,7 +30,7 @@ final class KafkaViewTracker {
   private volatile ClusterView view = new ClusterView(0, List.of());
   private volatile Map<String, String> instances = Map.of();
 
-  /** The links that were last reported. An isolated node has only the one to the brokers. */
+  /** The links that were last reported. */
   private List<PeerLink> links = List.of();
 
   /** Whether no heartbeat was read since the last view. Building one takes long with many nodes. */
@@ -111,13 +111,18 @@ final class KafkaViewTracker {
 
   /** Reports that this node cannot use the brokers, with a reason for the operator. */
   void reportIsolated(String reason) {
-    upToDate = false;
     long sinceMs =
         view.cutOff() && !links.isEmpty() ? links.get(0).sinceMs() : System.currentTimeMillis();
-    reportView(List.of(settings.get().node()), true);
-    reportLinks(
+    reportIsolated(
         List.of(
             new PeerLink(PeerLink.BROKERS, 0, settings.get().brokers(), false, sinceMs, reason)));
+  }
+
+  /** Reports that this node receives no heartbeats, with the links that explain why. */
+  void reportIsolated(List<PeerLink> causes) {
+    upToDate = false;
+    reportView(List.of(settings.get().node()), true);
+    reportLinks(causes);
   }
 
   void reportLinks(List<PeerLink> current) {

@@ -47,6 +47,15 @@ class OutdatedKeyTest {
     try (WatchedMember b =
         new WatchedMember("b", "own-" + revoked, broker, Map.of(), keys.of("b"), 1)) {
       b.await(0, line -> line.startsWith(REJECTED + "this node is outdated"), "its own key");
+      b.await(0, line -> line.startsWith("ISOLATED"), "the timeout of its heartbeats");
+      Thread.sleep(WatchedMember.DEFAULT_LOSS_DETECTION_MS);
+
+      assertEquals(
+          List.of(),
+          b.since(0).stream()
+              .filter(line -> line.startsWith("LINK") && !line.startsWith(REJECTED))
+              .toList(),
+          "the brokers are not the cause");
     }
   }
 
