@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Opens and closes the consumer and the producers of a {@link KafkaChannel}. */
 final class KafkaClients {
-  private static final int BROKER_CONNECT_TIMEOUT_MS = 5_000;
+  static final int BROKER_CONNECT_TIMEOUT_MS = 5_000;
   private static final String TOPICS_LOST =
       "have lost records or topics of this cluster, which the nodes create or repair";
 

@@ -1,6 +1,8 @@
 package io.rulemaker.transport.kafka;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -80,6 +83,7 @@ final class MessageSender implements AutoCloseable {
   private final RepeatedWarnings warnings;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages");
   private final Deque<Future<?>> unacknowledged = new ArrayDeque<>();
+  private final AtomicBoolean repairing = new AtomicBoolean();
   private Producer<byte[], byte[]> leaderProducer;
   private boolean leads;
 
@@ -338,17 +342,32 @@ final class MessageSender implements AutoCloseable {
     while (!unacknowledged.isEmpty() && unacknowledged.peek().isDone()) {
       unacknowledged.remove();
     }
-    unacknowledged.add(producer.send(record, leads ? null : this::onCompletion));
+    unacknowledged.add(producer.send(record, this::onCompletion));
   }
 
   private void onCompletion(Object metadata, Exception failure) {
     if (failure == null) {
       return;
     }
-    if (BrokerErrors.isAuthFailure(failure) || failure instanceof RecordTooLargeException) {
+    boolean tooLarge = failure instanceof RecordTooLargeException;
+    if (tooLarge || BrokerErrors.isAuthFailure(failure)) {
       warnings.warn(BrokerErrors.text(settings.get(), failure, AclOperation.WRITE));
     } else {
       LOG.debug("Dropped a message that the brokers did not acknowledge: {}", failure.getMessage());
+    }
+    if (tooLarge && !repairing.getAndSet(true)) {
+      DaemonThread.begin(this::repairTopics, "kafka-topics");
+    }
+  }
+
+  /** Restores the record limit. The node stays connected, because heartbeats still fit. */
+  private void repairTopics() {
+    try {
+      new KafkaTopics(settings.get(), KafkaClients.BROKER_CONNECT_TIMEOUT_MS).ensureTopics();
+    } catch (LinkException | RetriableBrokerException e) {
+      warnings.warn("Cannot repair the topics: {}", e.getMessage());
+    } finally {
+      repairing.set(false);
     }
   }
 

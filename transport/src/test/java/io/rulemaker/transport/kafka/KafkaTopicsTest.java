@@ -214,6 +214,31 @@ class KafkaTopicsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repairsRecordLimitThatIsLoweredTooFar(boolean leads, @TempDir Path dir) throws Exception {
+    TestKeys keys = new TestKeys(dir);
+    KafkaSettings settings = settings("too-low-" + leads, 1);
+    String topic = leads ? settings.actionsTopic() : settings.messagesTopic();
+    String cluster = settings.cluster();
+    try (Admin admin = admin();
+        WatchedMember a =
+            new WatchedMember("a", cluster, broker.address(), Map.of(), keys.of("a"), 1);
+        WatchedMember b =
+            new WatchedMember("b", cluster, broker.address(), Map.of(), keys.of("b"), 1)) {
+      a.channel().setLossDetection(TIMEOUT_MS);
+      b.channel().setLossDetection(TIMEOUT_MS);
+      a.await(0, line -> line.matches("VIEW .(a, b|b, a)."), "both members");
+      alter(admin, topic, "max.message.bytes", "2000");
+      awaitSetting(admin, topic, "max.message.bytes", "2000");
+
+      a.channel().lead(leads);
+      a.channel().send("b", new byte[5_000]);
+
+      awaitSetting(admin, topic, "max.message.bytes", "1000000");
+    }
+  }
+
   @Test
   void warnsIfReplicationFactorIsLowerThanConfigured(@TempDir Path dir) throws Exception {
     Path key = new TestKeys(dir).of("a");
