@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests executors, which have no vote and follow the leader of a quorate partition (L-38). */
 class ExecutorNodeTest {
@@ -235,6 +237,27 @@ class ExecutorNodeTest {
     cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.settle();
     assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsResourcesWithoutLeaderOnlyDuringMaintenance(boolean maintenanceHasEnded) {
+    ScriptedCluster cluster = cluster(true);
+    Set<String> before = cluster.nodesOf("db");
+    Machine a = cluster.machine("a");
+    Element normal = a.state().cib().child("configuration").copy();
+    cluster.setProperty("maintenance-mode", "true");
+    cluster.settle();
+    if (maintenanceHasEnded) {
+      a.answer(new Command.ChangeConfiguration(null, normal, "an option", "the test"));
+      cluster.settle();
+    }
+
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a", "b", "c"), List.of("x", "y"));
+    cluster.run(2 * ScriptedCluster.ISOLATION_TIMEOUT_MS);
+
+    assertEquals(maintenanceHasEnded ? Set.of() : before, cluster.nodesOf("db"));
   }
 
   /** A file system must not be unmounted while the database on it is still stopping. */

@@ -12,6 +12,7 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells executors what members read from their copy of the CIB: which of their reports were
@@ -89,9 +90,17 @@ final class Acknowledgements {
         term.number(),
         instance,
         publisher.lastProcessedReport(node, instance),
-        control.noQuorumPolicy(),
+        noQuorumPolicyOf(node),
         control.usesStorageFencing(),
         probed);
+  }
+
+  /** Like a member, an executor in maintenance mode neither stops nor demotes a resource. */
+  private @Nullable String noQuorumPolicyOf(String name) {
+    String policy = control.noQuorumPolicy();
+    ObservedNode node = control.nodeNamed(name);
+    boolean stops = "stop".equals(policy) || "demote".equals(policy);
+    return stops && node != null && node.maintenance() ? "freeze" : policy;
   }
 
   /**
