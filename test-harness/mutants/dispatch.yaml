@@ -81,13 +81,18 @@
       replace: 'true'
 
 - name: dispatch-to-awaited-executor
-  safeguard: An executor receives actions only after it has registered with this leader.
+  safeguard: >-
+    An executor receives actions only after it has registered with this leader (a dispatch that
+    names no instance masks this, and names the last known one instead).
   section: action-dispatch
   executors: true
   edits:
     - class: io.rulemaker.membership.leader.ActionDispatcher
       find: 'term.followers().isIntroduced(action.node())'
       replace: 'true'
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: 'term.followers().instance(node)'
+      replace: 'term.instance(node)'
 
 - name: exclusion-check-ignored
   safeguard: A start, promotion or migration is sent only if it passes the exclusion check.
