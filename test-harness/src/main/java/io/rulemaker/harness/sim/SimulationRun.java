@@ -247,6 +247,11 @@ public final class SimulationRun {
     } else if (members > 1 && random.percent(30)) {
       prepareDrill("degraded");
       new DegradedDrill(cluster, operator, randomFaults, random).run();
+    } else if (members >= 3 && StorageFencingDrill.appliesTo(options)) {
+      prepareDrill("storage fencing");
+      new StorageFencingDrill(cluster, operator, random).run();
+      intervene();
+      awaitConvergence("after the storage fencing drill");
     }
   }
 
