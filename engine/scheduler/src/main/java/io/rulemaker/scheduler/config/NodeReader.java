@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads the {@code nodes} section (CF-29, CF-30). */
@@ -87,6 +88,21 @@ public final class NodeReader {
       return "cluster";
     }
     return node.isGuest() || "container".equals(node.attribute("#kind")) ? "container" : "remote";
+  }
+
+  /** Returns the ID of the set of transient attributes that are also capacities of a node. */
+  public static String utilizationSet(String node) {
+    return "utilization-" + node;
+  }
+
+  /** Adds the transient capacities that have no permanent value (ST-2). */
+  public static void addTransientUtilization(Cluster cluster, Node node, Element attributes) {
+    utilization(cluster, attributes).forEach(node.utilization::putIfAbsent);
+    Element set = attributes.child("instance_attributes", "id", utilizationSet(node.name));
+    for (Element pair : set == null ? List.<Element>of() : set.children("nvpair")) {
+      node.utilization.putIfAbsent(pair.get("name", ""), Integers.parse(pair.get("value", ""), 0));
+    }
+    node.remaining.putAll(node.utilization);
   }
 
   /** Merges the utilization blocks of an element. Invalid amounts count as 0 (PL-47). */

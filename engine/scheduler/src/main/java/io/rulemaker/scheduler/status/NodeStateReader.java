@@ -12,6 +12,7 @@ import io.rulemaker.rules.observe.FenceReason;
 import io.rulemaker.rules.observe.NodeJoining;
 import io.rulemaker.rules.observe.QuorumLoss;
 import io.rulemaker.rules.observe.UnfencedNodeState;
+import io.rulemaker.scheduler.config.NodeReader;
 import io.rulemaker.scheduler.config.NvSets;
 import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
@@ -76,6 +77,7 @@ record NodeStateReader(Cluster cluster) {
       merged.keySet().removeAll(Node.FIXED_ATTRIBUTES);
     }
     node.override(merged);
+    NodeReader.addTransientUtilization(cluster, node, attributes);
   }
 
   /** Applies the node's standby, maintenance and shutdown attributes (ST-3). */

@@ -9,6 +9,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests reading node states (ST-1 to ST-9). */
@@ -91,5 +92,20 @@ class NodeStateReaderTest {
     assertFalse(new MembershipTimes(state.set("crmd", "junk"), 5).controllerUp());
     assertTrue(new MembershipTimes(state.set("crmd", "Online"), 5).controllerUp());
     assertTrue(new MembershipTimes(state.set("crmd", "1600000000"), 5).controllerUp());
+  }
+
+  @Test
+  void transientCapacitiesSupplementPermanentOnes() {
+    Observed observed = Observed.cluster("n1").attribute("n1", "load", "5");
+    Element attributes = observed.state("n1").child("transient_attributes");
+    Element node = attributes.parent().parent().parent().descendants("node").get(0);
+    node.add("utilization", "permanent").addPair("a", "cpu", "1");
+    attributes.add("utilization", "pacemaker").addPair("b", "disks", "2");
+    Element set = attributes.add("instance_attributes", "utilization-n1");
+    set.addPair("c", "cpu", "7");
+    set.addPair("d", "memory", "3");
+
+    assertEquals(
+        Map.of("cpu", 1, "disks", 2, "memory", 3), observed.read().nodes.named("n1").utilization);
   }
 }

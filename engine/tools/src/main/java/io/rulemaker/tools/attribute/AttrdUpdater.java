@@ -3,6 +3,7 @@ package io.rulemaker.tools.attribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.scheduler.config.NodeReader;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OutputOptions;
@@ -88,6 +89,11 @@ public final class AttrdUpdater extends Tool {
   private String set;
 
   @Option(
+      names = {"-z", "--utilization"},
+      description = "Create the attribute as a capacity of the node; overrides --set.")
+  private boolean utilization;
+
+  @Option(
       names = {"-l", "--lifetime", "-S", "--section"},
       paramLabel = "LIFETIME",
       description = "Accepted for compatibility; the attribute is always transient.")
@@ -120,9 +126,10 @@ public final class AttrdUpdater extends Tool {
     Element cib = call.live().admin().state().cib();
     if (value != null || delete) {
       String target = KnownNode.canonicalName(cib, TargetNode.name(call, node));
+      String setId = utilization ? NodeReader.utilizationSet(target) : set;
       for (String each : pattern == null ? List.of(name) : matchingNames(cib, target)) {
         new LiveAttributes(call.live(), cib)
-            .set(new LiveAttributes.Update(target, each, value, set, hidden, delayMs));
+            .set(new LiveAttributes.Update(target, each, value, setId, hidden, delayMs));
       }
     } else if (!refresh && !updateDelay) {
       print(cib);

@@ -68,6 +68,14 @@ class LiveAttributesTest {
   }
 
   @Test
+  void storesUtilizationInTheSetThatTheSchedulerReads() {
+    Event change = new Event.AttributeChanged("n2", "cpu", "8", false, "utilization-n2");
+    assertEquals(
+        List.of(new Command.SubmitEvent(change)),
+        calls.commands("attrd_updater --utilization -N n2 -n cpu -U 8"));
+  }
+
+  @Test
   void retriesWhileThereIsNoLeader() {
     calls.cluster.refusals.add(new Reply.Refused(Reply.Kind.NO_LEADER, "no leader"));
 
