@@ -30,7 +30,14 @@ public final class Cibadmin extends Tool {
 
   public Cibadmin() {
     for (Operation each : Operation.values()) {
-      commands.add(each.syntax, each.description, none -> options.operation = each);
+      commands.add(each.syntax, each.description, value -> choose(each, value));
+    }
+  }
+
+  private void choose(Operation operation, String schema) {
+    options.operation = operation;
+    if (schema != null && !schema.isEmpty()) {
+      options.schema = schema;
     }
   }
 

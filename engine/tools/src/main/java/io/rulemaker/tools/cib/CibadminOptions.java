@@ -16,7 +16,7 @@ final class CibadminOptions {
     ERASE("-E --erase", "Delete the whole configuration."),
     BUMP("-B --bump", "Increment the epoch of a CIB file."),
     UPGRADE("-u --upgrade", "Convert a CIB file to the newest schema."),
-    EMPTY("-a --empty", "Print an empty CIB."),
+    EMPTY("-a --empty [SCHEMA]", "Print an empty CIB."),
     DIGEST(
         "-5 --md5-sum",
         "Print the MD5 digest of the input XML, in the form used for CIB files on disk."),

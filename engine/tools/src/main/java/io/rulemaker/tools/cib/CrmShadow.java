@@ -162,7 +162,9 @@ public final class CrmShadow extends Tool {
           "The supplied shadow instance (%s) is not the same as the active one (%s).\n%s",
           name, active, NEEDS_FORCE);
     }
-    if (!force && (operation == Operation.COMMIT || operation == Operation.DELETE)) {
+    boolean guardedReset = operation == Operation.RESET && PacemakerRelease.isVersion3();
+    if (!force
+        && (operation == Operation.COMMIT || operation == Operation.DELETE || guardedReset)) {
       throw ExitStatus.USAGE.exception(DANGEROUS);
     }
   }

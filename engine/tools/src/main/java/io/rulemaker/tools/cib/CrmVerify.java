@@ -73,7 +73,8 @@ public final class CrmVerify extends Tool {
 
   private ExitStatus verify(Element cib) {
     if (!cib.is("cib")) {
-      throw invalidInput(ExitStatus.PROTOCOL)
+      throw ExitStatus.PROTOCOL
+          .orInVersion3(ExitStatus.CONFIG)
           .exception(
               "This tool can only check complete configurations (i.e. those starting with <cib>).");
     }
@@ -129,10 +130,6 @@ public final class CrmVerify extends Tool {
         verdict + (verbose.length == 0 && !reportsInXml() ? "\n-V may provide more details" : ""));
   }
 
-  private static ExitStatus invalidInput(ExitStatus inVersion2) {
-    return PacemakerRelease.isVersion3() ? ExitStatus.CONFIG : inVersion2;
-  }
-
   private Element read() {
     if (live) {
       try {
@@ -140,26 +137,34 @@ public final class CrmVerify extends Tool {
             .map(CibFile::read)
             .orElseGet(() -> new LiveStore(call.admin(), call).read());
       } catch (ToolException e) {
-        throw ExitStatus.NOINPUT.exception("CIB query failed: Input file not available");
+        throw ExitStatus.NOINPUT
+            .orInVersion3(e.status())
+            .exception("CIB query failed: Input file not available");
       }
     }
     if (file != null) {
       return CibXml.read(file, call.process())
           .orElseThrow(
               () ->
-                  invalidInput(ExitStatus.ERROR).exception("Couldn't parse input file: %s", file));
+                  ExitStatus.ERROR
+                      .orInVersion3(ExitStatus.CONFIG)
+                      .exception("Couldn't parse input file: %s", file));
     }
     if (text != null) {
       return CibXml.parse(text)
           .orElseThrow(
               () ->
-                  invalidInput(ExitStatus.ERROR)
+                  ExitStatus.ERROR
+                      .orInVersion3(ExitStatus.CONFIG)
                       .exception("Couldn't parse input string: %s", text));
     }
     if (pipe) {
       return CibXml.read(null, call.process())
           .orElseThrow(
-              () -> invalidInput(ExitStatus.ERROR).exception("Couldn't parse input from STDIN."));
+              () ->
+                  ExitStatus.ERROR
+                      .orInVersion3(ExitStatus.CONFIG)
+                      .exception("Couldn't parse input from STDIN."));
     }
     throw ExitStatus.ERROR.exception(
         "No configuration source specified.  Use --help for usage information.");

@@ -28,10 +28,10 @@ record FileStore(CibFile file) implements CibStore {
     file.replace(checked(edit), true);
   }
 
-  /** Leaves the epoch unchanged, because Pacemaker does not increment it for this operation. */
+  /** Pacemaker 2 does not increment the epoch for this operation. */
   @Override
   public void add(Edit edit) {
-    file.replace(checked(edit), false);
+    file.replace(checked(edit), PacemakerRelease.isVersion3());
   }
 
   private Element checked(Edit edit) {

@@ -1,5 +1,7 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.PacemakerRelease;
+
 /** A message of {@code crm_verify}. The levels are in the order in which {@code -V} adds them. */
 record Finding(Level level, String text) {
   enum Level {
@@ -8,7 +10,12 @@ record Finding(Level level, String text) {
     /** A warning that does not change the exit code. */
     REMARK,
     /** A problem that only Rulemaker reports, and that does not change the exit code. */
-    ADVICE
+    ADVICE;
+
+    /** Returns the level of a warning that no longer changes the exit code in Pacemaker 3. */
+    static Level warningInVersion2() {
+      return PacemakerRelease.isVersion3() ? REMARK : WARNING;
+    }
   }
 
   /** Returns a finding in the form of Pacemaker's log, which names the source of each message. */

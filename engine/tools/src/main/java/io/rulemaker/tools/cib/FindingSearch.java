@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.tools.cib.Finding.Level;
 import java.util.List;
 import java.util.function.Predicate;
@@ -132,9 +133,13 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
                 .formatted(state.get("uname")));
       }
     }
+    boolean needsQuorum =
+        PacemakerRelease.isVersion3()
+            && !cluster.quorate
+            && cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
     for (Node node : cluster.nodes) {
       if (!node.remote && node.unclean() && isFencingEnabled()) {
-        if (cluster.fencingAvailable()) {
+        if (cluster.fencingAvailable() && (node.online() || !needsQuorum)) {
           warnInVersion2("schedule_fencing", "Scheduling node %s for fencing".formatted(node.name));
         } else {
           warn(
@@ -167,10 +172,8 @@ record FindingSearch(Element cib, Cluster cluster, List<Finding> findings) {
     findings.add(Finding.logged(Level.WARNING, source, message));
   }
 
-  /** Adds a warning that no longer changes the exit code in Pacemaker 3. */
   private void warnInVersion2(String source, String message) {
-    Level level = PacemakerRelease.isVersion3() ? Level.REMARK : Level.WARNING;
-    findings.add(Finding.logged(level, source, message));
+    findings.add(Finding.logged(Level.warningInVersion2(), source, message));
   }
 
   private void fail(String source, String message) {

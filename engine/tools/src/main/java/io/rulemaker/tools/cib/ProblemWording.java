@@ -72,6 +72,8 @@ final class ProblemWording {
             .replaceAll(
                 group -> Matcher.quoteReplacement(values.get(Integer.parseInt(group.group(1)) - 1)))
             .split(" ", 3);
-    return Finding.logged(Level.valueOf(fields[0]), fields[1], fields[2]);
+    Level level =
+        fields[0].equals("WARNING_IN_2") ? Level.warningInVersion2() : Level.valueOf(fields[0]);
+    return Finding.logged(level, fields[1], fields[2]);
   }
 }

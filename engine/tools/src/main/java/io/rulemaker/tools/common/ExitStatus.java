@@ -1,5 +1,6 @@
 package io.rulemaker.tools.common;
 
+import io.rulemaker.admin.common.PacemakerRelease;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,6 +61,11 @@ public enum ExitStatus {
   /** Returns the status with the given exit code, if there is one. */
   public static Optional<ExitStatus> of(int code) {
     return Stream.of(values()).filter(status -> status.code == code).findFirst();
+  }
+
+  /** Returns this status, or another one if the tools emulate Pacemaker 3. */
+  public ExitStatus orInVersion3(ExitStatus other) {
+    return PacemakerRelease.isVersion3() ? other : this;
   }
 
   public int code() {

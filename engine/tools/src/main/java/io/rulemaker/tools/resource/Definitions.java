@@ -32,7 +32,9 @@ record Definitions(Request request) {
   void delete() {
     request.wholeResource();
     if (request.options.type == null) {
-      throw ExitStatus.NOSUCH.exception("You need to specify a resource type with -t");
+      throw ExitStatus.NOSUCH
+          .orInVersion3(ExitStatus.USAGE)
+          .exception("You need to specify a resource type with -t");
     }
     request.edit(configuration -> element(configuration).ifPresent(Element::detach));
   }

@@ -3,6 +3,7 @@ package io.rulemaker.tools.simulate;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
@@ -131,7 +132,9 @@ public final class CrmSimulate extends Tool {
       byte[] content = file == null ? process.readStandardInput() : process.readFile(file);
       return CibReader.read(CibReader.decompressed(new ByteArrayInputStream(content)), name);
     } catch (IOException e) {
-      throw ExitStatus.NOINPUT.exception("Could not read %s", name);
+      throw ExitStatus.NOINPUT
+          .orInVersion3(ExitStatus.DATAERR)
+          .exception("Could not read %s", name);
     } catch (CibException e) {
       throw ExitStatus.DATAERR.exception(e.getMessage());
     }
@@ -149,7 +152,9 @@ public final class CrmSimulate extends Tool {
     Simulation simulation =
         simulator().simulation(EffectivePolicies.of(policies), now, saved, outputs, report);
     try {
-      Simulation.Result result = simulation.incrementingFailCounts().run(cib);
+      Simulation.Result result =
+          (PacemakerRelease.isVersion3() ? simulation : simulation.incrementingFailCounts())
+              .run(cib);
       outputs.finished(
           result.cib(), file != null && (stages.inPlace || live) ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;

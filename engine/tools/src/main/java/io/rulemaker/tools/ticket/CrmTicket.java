@@ -1,7 +1,6 @@
 package io.rulemaker.tools.ticket;
 
 import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.common.PacemakerRelease;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
@@ -217,9 +216,9 @@ public final class CrmTicket extends Tool {
   private void requireForce(String warning) {
     if (!force) {
       warn(warning);
-      ExitStatus status =
-          PacemakerRelease.isVersion3() ? ExitStatus.UNSAFE : ExitStatus.INSUFFICIENT_PRIV;
-      throw status.exception("Ticket modification not allowed");
+      throw ExitStatus.INSUFFICIENT_PRIV
+          .orInVersion3(ExitStatus.UNSAFE)
+          .exception("Ticket modification not allowed");
     }
   }
 
