@@ -60,8 +60,8 @@ public final class PresenceTracker {
   private final TopicClock clock;
   private final LongSupplier monotonicMs;
 
-  /** When each node's last heartbeat was read. Unlike the topic's clock, this counts outages. */
-  private final Map<String, Long> readMs = new HashMap<>();
+  /** When each node's last heartbeat was written. Unlike the topic's clock, this counts outages. */
+  private final Map<String, Long> writtenMs = new HashMap<>();
 
   /** The executors that have written since the last stamp. Their silence begins at the next one. */
   private final Set<String> undated = new HashSet<>();
@@ -160,7 +160,7 @@ public final class PresenceTracker {
       return Optional.empty();
     }
     lateSinceMs.remove(presence.node());
-    readMs.put(presence.node(), monotonicMs.getAsLong());
+    writtenMs.put(presence.node(), clock.writtenMs());
     seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
     // A local stall cannot contribute, because the silence is measured by the topic's clock.
     return Optional.ofNullable(before)
@@ -172,7 +172,7 @@ public final class PresenceTracker {
   private boolean isContested(Seen incumbent, Presence other) {
     return InstanceNames.areOnDifferentHosts(incumbent.instance(), other.instance())
         && isPresent(incumbent)
-        && monotonicMs.getAsLong() - readMs.get(other.node()) < limitMs();
+        && monotonicMs.getAsLong() - writtenMs.get(other.node()) < limitMs();
   }
 
   /** Keeps the older of two instances on different hosts, until it leaves or times out. */

@@ -25,6 +25,9 @@ final class TopicClock {
   /** The monotonic time at which the newest stamp was read. */
   private long advancedAtMs;
 
+  /** How long after its writing the newest stamp was read, because this node had read nothing. */
+  private long lagMs;
+
   private long graceLeftMs;
   private long elapsedMs;
 
@@ -68,6 +71,8 @@ final class TopicClock {
       // This node's clock confirms the gap, so it is not just adopting an older member's clock.
       pause(timeout);
     }
+    long silentMs = nowMs - advancedAtMs;
+    lagMs = restarted ? 0 : Math.max(0, lagMs + (silentMs > gapMs ? silentMs : 0) - stepMs);
     offsetMs += Math.max(0, stampMs - nowMs - offsetMs);
     newestStampMs = stampMs;
     advancedAtMs = nowMs;
@@ -76,6 +81,11 @@ final class TopicClock {
   /** Excludes the time that nodes need to reconnect. */
   void pause(LossDetection timeout) {
     graceLeftMs = timeout.reconnectMs();
+  }
+
+  /** Returns the monotonic time at which the newest stamp was written; now if there is none. */
+  long writtenMs() {
+    return started ? advancedAtMs - lagMs : monotonicMs.getAsLong();
   }
 
   /** Returns the time that counts toward the silence of a node. */

@@ -233,4 +233,27 @@ class PresenceTrackerTest {
 
     assertEquals("2@after", presenceTracker.instance("a"));
   }
+
+  /** The stamps begin at zero again if all members have rebooted. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 69_000})
+  void admitsRebootedNodeAlthoughItsLastHeartbeatIsReadAfterTheOutage(long stampMs) {
+    read(Presences.member("a", "1@before", 1, 0), 1, 10_000);
+    nowMs = 70_000;
+    presenceTracker.recordPresence(Presences.member("a", "1@before", 1, 0), 2, 10_100);
+    presenceTracker.recordPresence(Presences.member("a", "2@after", -1, 0), 3, stampMs);
+
+    assertEquals("2@after", presenceTracker.instance("a"));
+  }
+
+  @Test
+  void keepsOriginalWhenCloneAppearsAfterTheBacklogOfAnOutage() {
+    read(Presences.member("a", "1@original", 1, 0), 1, 10_000);
+    nowMs = 70_000;
+    presenceTracker.recordPresence(Presences.member("a", "1@original", 1, 0), 2, 10_100);
+    read(Presences.member("a", "1@original", 1, 0), 3, 70_000);
+    presenceTracker.recordPresence(Presences.member("a", "2@clone", -1, 0), 4, 0);
+
+    assertEquals("1@original", presenceTracker.instance("a"));
+  }
 }
