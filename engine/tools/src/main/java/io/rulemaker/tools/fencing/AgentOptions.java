@@ -45,7 +45,7 @@ final class AgentOptions {
     if (result.exitCode() != 0) {
       throw ExitStatus.ERROR.exception("Could not read the metadata of %s", agent);
     }
-    String metadata = Agents.withLifecycleActions(result.output());
+    String metadata = Agents.completeFenceMetadata(result.output());
     output.print(metadata);
     output.xml().add("metadata").cdata(metadata);
   }

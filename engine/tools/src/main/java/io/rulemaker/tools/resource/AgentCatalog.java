@@ -142,7 +142,7 @@ final class AgentCatalog {
                           .toString(),
                       "meta-data"));
           case "stonith" ->
-              Agents.withLifecycleActions(
+              Agents.completeFenceMetadata(
                   ask(
                       specification,
                       FenceAgents.metadataCommand(AgentSettings.FENCE_AGENTS, type)));
