@@ -152,8 +152,11 @@ final class AgentCatalog {
     output.xml().add("metadata").cdata(text);
   }
 
+  /** A unit need not have a file of its name: it may be generated, or an instance of a template. */
   static boolean isInstalled(String standard, String provider, String type) {
-    return standard.equals("ocf") == (provider != null) && names(standard, provider).contains(type);
+    String file = standard.equals("service") ? type.replaceFirst("@.+", "@") : type;
+    return standard.equals("ocf") == (provider != null)
+        && (standard.equals("systemd") ? hasSystemd() : names(standard, provider).contains(file));
   }
 
   private String ask(String agent, List<String> command) {
