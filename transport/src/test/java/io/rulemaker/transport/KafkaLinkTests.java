@@ -175,8 +175,7 @@ abstract class KafkaLinkTests {
       peer("a").awaitView(marks.get("a"), "a", "b", "c", "x");
       Peer original = peers.getOrDefault(name, executor);
       int mark = peer("a").mark();
-      // Another path to the key makes the instance count as running on another host.
-      Path key = keys.of(name).resolveSibling("./" + keys.of(name).getFileName());
+      Path key = keys.copyOf(name);
       try (Peer clone =
           new PeerThread(
               name,

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,15 @@ public final class TestKeys {
 
   public Path of(String node) {
     return files(node).key();
+  }
+
+  /** Copies a node's files to a new directory, as cloning its host does, and returns the key. */
+  public Path copyOf(String node) throws IOException {
+    Path copy = Files.createTempDirectory(directory, node);
+    for (Path file : List.of(of(node), files(node).list())) {
+      Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    return copy.resolve(KeyFiles.KEY);
   }
 
   public NodeIdentity identity(String node) {
