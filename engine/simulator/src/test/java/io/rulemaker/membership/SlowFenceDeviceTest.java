@@ -70,6 +70,29 @@ class SlowFenceDeviceTest {
     assertEquals(List.of(), cluster.fenced);
   }
 
+  /** The fenced follower is never reported as lost, and its result no longer arrives. */
+  @ParameterizedTest
+  @ValueSource(strings = {"off", "reboot"})
+  void reassignsFencingWhoseFencerIsFenced(String action) {
+    String cib =
+        ScriptedCluster.cib(true, "e")
+            .replace("</constraints>", BANNED_FROM_LEADER + "</constraints>");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b", "c", "d", "e");
+    cluster.startAll();
+    cluster.settle();
+    assertEquals(Set.of("e"), cluster.nodesOf("db"));
+    cluster.virtual.fencer().setExtraLatency(FENCING_MS);
+    cluster.machine("e").powerOff();
+    cluster.until(() -> cluster.fenced.size() == 2); // b has taken over from a.
+    cluster.run(1_000);
+    cluster.virtual.fencer().setExtraLatency(0);
+
+    cluster.machine("a").answer(new Command.FenceNow("b", action));
+    cluster.run(5_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+  }
+
   @Test
   void sharesFencingThatOperatorRequested() {
     ScriptedCluster cluster = start("");

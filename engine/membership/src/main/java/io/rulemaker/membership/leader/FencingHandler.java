@@ -159,8 +159,9 @@ final class FencingHandler {
     }
     String instance = term.followers().requireInstance(target);
     out.broadcast(new MemberMessage.FencedInstance(term.number(), target, instance));
-    partition.removeFenced(target);
-    return List.of(membership(List.of()));
+    List<Event> events = partition.removeFenced(target);
+    events.add(0, membership(List.of()));
+    return events;
   }
 
   private MembershipChanged membership(List<String> joined) {

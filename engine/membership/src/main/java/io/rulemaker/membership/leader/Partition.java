@@ -158,11 +158,27 @@ public final class Partition {
     drop(overdue);
   }
 
-  void removeFenced(String node) {
-    term.followers().remove(node);
-    registry.recordLost(node);
-    registry.leaveRequests().forget(node);
+  /** Removes a fenced follower. Returns the same events as {@link #remove}. */
+  List<Event> removeFenced(String node) {
+    return remove(List.of(node), List.of(node));
+  }
+
+  /**
+   * Removes followers, recounts quorum, and reassigns the fencings that they were executing.
+   *
+   * @return the failures of the fencings that no remaining node can execute
+   */
+  private List<Event> remove(List<String> nodes, List<String> lost) {
+    nodes.forEach(term.followers()::remove);
+    nodes.forEach(registry.leaveRequests()::forget);
+    lost.forEach(registry::recordLost);
     count();
+    if (!term.quorate()) {
+      fencings.quorumLost(); // A minority may fence only its own nodes.
+    }
+    List<Event> failures = new ArrayList<>();
+    nodes.forEach(node -> failures.addAll(fencings.abandon(node, term.followers().names())));
+    return failures;
   }
 
   /**
@@ -179,18 +195,8 @@ public final class Partition {
         node -> registry.leaveRequests().has(node) || registry.guard().contact(node) == null);
     List<String> left = new ArrayList<>(nodes);
     left.removeAll(lost);
-    nodes.forEach(term.followers()::remove);
-    nodes.forEach(registry.leaveRequests()::forget);
-    lost.forEach(registry::recordLost);
-    count();
-    if (!term.quorate()) {
-      fencings.quorumLost(); // A minority may fence only its own nodes.
-    }
-    List<Event> events = new ArrayList<>();
-    events.add(new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));
-    for (String node : nodes) {
-      events.addAll(fencings.abandon(node, term.followers().names()));
-    }
+    List<Event> events = remove(nodes, lost);
+    events.add(0, new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));
     term.guard().enqueueFirst(events);
     if (!term.quorate()) {
       term.resumeIfMinority();
