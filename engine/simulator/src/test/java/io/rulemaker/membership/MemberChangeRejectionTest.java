@@ -1,13 +1,18 @@
 package io.rulemaker.membership;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the leader rejects membership changes that a disconnected member could not follow. */
 class MemberChangeRejectionTest {
@@ -67,6 +72,33 @@ class MemberChangeRejectionTest {
     cluster.machine("b").powerOff();
     done("a", new Command.ConfirmDown("b"));
     done("a", add("c"));
+  }
+
+  /** Two-node quorum is suspended while a third member is being removed. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void keepsRunningNewMemberWhilePeerIsDown(boolean reconnects) {
+    cluster = TwoNodesTest.two(true);
+    done("a", add("c"));
+    cluster.machine("b").powerOff();
+    cluster.run(10_000);
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.run(10_000);
+
+    assertRejected("a", new Command.RemoveMember("c"), "or stop Rulemaker on 'c' first");
+
+    if (reconnects) {
+      cluster.machine("b").start();
+    } else {
+      done("a", new Command.SubmitEvent(new Event.ShutdownRequested("c")));
+    }
+    cluster.run(10_000);
+    done("a", new Command.RemoveMember("c"));
+    cluster.run(30_000);
+
+    Members members = Members.of(cluster.machine("a").disk().cib()).orElseThrow();
+    assertEquals(Set.of("a", "b"), members.names());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"), cluster::describe);
   }
 
   @Test

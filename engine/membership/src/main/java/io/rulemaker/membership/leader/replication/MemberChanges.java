@@ -145,6 +145,14 @@ public final class MemberChanges {
     remaining.remove(name);
     Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
     connected.remove(name);
+    if (quorum.counter().usesTwoNodeQuorum()
+        && !members.withMemberRemoving(name).isTwoNodeQuorum()
+        && term.followers().has(name)
+        && !connected.containsAll(remaining)) {
+      return ("while '%1$s' shuts down, quorum requires both of %2$s, but one is disconnected;"
+              + " reconnect it, or stop Rulemaker on '%1$s' first")
+          .formatted(name, remaining);
+    }
     Voters after = new Voters(remaining, null);
     if (quorum.counter().enough(connected, after)) {
       List<String> unwritable = NodeState.unwritable(control.cib(), connected);
