@@ -213,7 +213,7 @@ public final class IncidentFinder {
     Interruption found =
         new Interruption(last.service(), last.node(), to, last.toMs(), noticedMs, endMs);
     interruptions.add(found);
-    if (last.downMs() <= endMs) {
+    if (last.downMs() <= endMs && last.downMs() < last.neededMs()) {
       outages.put(found, last);
     }
   }

@@ -36,6 +36,9 @@ final class ServiceStates {
     long neededMs = ONGOING;
     final List<Unobserved> unobserved = new ArrayList<>();
 
+    /** Like {@code downMs}, but only if no node was merely assumed to be down at that time. */
+    long verifiedDownMs = ONGOING;
+
     /** When an operation last found the instance running. */
     long seenMs;
 
@@ -64,6 +67,14 @@ final class ServiceStates {
       if (atMs < downSinceMs()) {
         long sinceMs = unobserved.remove(unobserved.size() - 1).fromMs();
         unobserved.add(new Unobserved(sinceMs, Math.max(sinceMs, atMs)));
+      }
+    }
+
+    /** Reverts {@link #down}, except for what was verified. */
+    void retractDown() {
+      downMs = verifiedDownMs;
+      if (!unobserved.isEmpty()) {
+        unobserved.add(new Unobserved(unobserved.remove(unobserved.size() - 1).fromMs(), ONGOING));
       }
     }
 
@@ -193,6 +204,7 @@ final class ServiceStates {
     run.toMs = ONGOING;
     run.noticedMs = ONGOING;
     run.downMs = ONGOING;
+    run.verifiedDownMs = ONGOING;
     run.neededMs = ONGOING;
     run.unobserved.clear();
     held(instance);
@@ -259,6 +271,11 @@ final class ServiceStates {
     down(service, atMs, run -> run.neededMs == ONGOING);
   }
 
+  /** Records that the last call of {@link #down} relied on no assumption about a lost node. */
+  void verifyDown(String service) {
+    runsOf(service).forEach(run -> run.verifiedDownMs = run.downMs);
+  }
+
   /** A late report can be older than the runs that have ended since. */
   private void down(String service, long atMs, Predicate<Run> selected) {
     long sinceMs =
@@ -298,7 +315,7 @@ final class ServiceStates {
             .orElse(ONGOING);
     runsOf(service)
         .filter(run -> run.downMs > lastBeginMs && assumed.test(run.downMs))
-        .forEach(run -> run.downMs = ONGOING);
+        .forEach(Run::retractDown);
   }
 
   /**

@@ -342,6 +342,9 @@ final class ServiceTracker {
         && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
         && unreported.stream().allMatch(this::isAssumedDown)) {
       states.down(service, atMs);
+      if (absences.keySet().stream().noneMatch(this::isAssumedDown)) {
+        states.verifyDown(service);
+      }
     }
   }
 

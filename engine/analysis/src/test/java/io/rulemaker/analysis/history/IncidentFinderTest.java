@@ -133,6 +133,19 @@ class IncidentFinderTest extends TimelineScript {
             List.of(new Explained(seconds(atMs), Explained.digestOf(List.of()), List.of(down)))));
   }
 
+  /** A change waits for the lease, and can therefore share its step with a fencing result. */
+  @Test
+  void reportsUnknownStateIfServiceIsDisabledWhenItsLostNodeIsFenced() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    fence(61_000, "s1");
+    configured(61_000, STOPPED);
+    advanceTo(70_000);
+
+    assertEquals(List.of(), outages());
+    assertEquals(web("s1", Incident.ON_REQUEST, 59_000, 60_000, 61_000), unknown());
+  }
+
   @Test
   void doesNotReportRequestedStopAsIncident() {
     webRunsOn("s1");

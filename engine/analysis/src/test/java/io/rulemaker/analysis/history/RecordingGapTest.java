@@ -213,6 +213,36 @@ class RecordingGapTest extends TimelineScript {
     assertEquals(web("s1", "s1", 59_000, 60_000, 91_000), unknown());
   }
 
+  @Test
+  void lateStartDoesNotRestoreOutageThatWasOnlyAssumedAfterGap() {
+    disableFencing();
+    webRunsOn("s2");
+    loss(10_000, "s1");
+    operation(20_000, "stop", "web", "s2", 0, 100);
+    builder.confirm(BEGIN_MS + 25_000);
+    newLeader(28_000, holder("s1"), lostNode("s1"));
+    loss(28_000, "s1");
+    join(29_000, "s1", holder("s1"));
+    operation(29_500, "probe", "web", "s1", 0, 10);
+    operation(30_000, "start", "web", "s2", 0, 1_500);
+
+    assertEquals(List.of(), outages());
+  }
+
+  @Test
+  void keepsOutageThatWasObservedOnAllNodesBeforeOneWasAssumedDown() {
+    disableFencing();
+    webRunsOn("s1");
+    operation(20_000, "stop", "web", "s1", 0, 100);
+    loss(50_000, "s1");
+    builder.confirm(BEGIN_MS + 60_000);
+    newLeader(70_000, holder("s1"), lostNode("s1"));
+    join(70_000, "s1", holder("s1"));
+    operation(71_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(web("s1", Incident.UNOBSERVED, 19_900, 19_900, 60_000), outages());
+  }
+
   /** The member loses power after the recovery, but before it saves the timeline again. */
   @Test
   void endsDowntimeAtCheckpointInWhichOutageIsStillOpen() {
