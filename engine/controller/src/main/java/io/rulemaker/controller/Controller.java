@@ -415,7 +415,7 @@ public final class Controller {
     pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
     cib.limitExecutorHealth(step.nowSeconds());
-    cib.expireUnfencings();
+    cib.expireUnfencings(decision == null ? Set.of() : decision.resourcesWithoutUnfencing());
     boolean migrates = !pendingDecision.causes().equals(List.of(Trigger.MIGRATION_CYCLE));
     Element input = migrates ? cib.element() : MigrationCycles.withoutMigration(cib.element());
     Decision result = decider.decide(new ClusterSnapshot(input, step.nowSeconds()));

@@ -14,6 +14,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.status.AttributeAges;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  *     node
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
  *     because of their {@code requires} setting; empty if fencing is disabled
+ * @param resourcesWithoutUnfencing the ids of the primitives that can run on a node that has not
+ *     been unfenced; empty if the cluster does not unfence nodes
  * @param parameterReaders for each primitive, the executors that may receive its parameters
  * @param hints the conditions that require an operator, one line each
  */
@@ -67,6 +71,7 @@ public record TransitionPlan(
     Set<String> resourceNames,
     Map<String, Set<String>> activeInstances,
     Set<String> unfencedResources,
+    Set<String> resourcesWithoutUnfencing,
     Map<String, Set<String>> parameterReaders,
     List<Problem> problems,
     List<String> hints,
@@ -123,7 +128,8 @@ public record TransitionPlan(
         nodes,
         ActionNames.resourceNames(cluster),
         activeInstances(cluster),
-        unfencedResources(cluster),
+        resourceIds(cluster, each -> cluster.options().fencingEnabled && !each.needsFencing()),
+        resourceIds(cluster, each -> cluster.unfencingInUse() && !each.needsUnfencing()),
         parameterReaders(cluster),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
@@ -147,10 +153,10 @@ public record TransitionPlan(
     return activeInstances.getOrDefault(node, Set.of()).contains(instance);
   }
 
-  private static Set<String> unfencedResources(Cluster cluster) {
+  private static Set<String> resourceIds(Cluster cluster, Predicate<ResourceConfig> filter) {
     Set<String> ids = new HashSet<>();
     for (Primitive primitive : cluster.primitives()) {
-      if (cluster.options().fencingEnabled && !primitive.config.needsFencing()) {
+      if (filter.test(primitive.config)) {
         ids.add(InstanceIds.stripInstanceNumber(primitive.id));
       }
     }

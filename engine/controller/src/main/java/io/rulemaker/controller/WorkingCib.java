@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.port.OperationRequest;
@@ -218,16 +219,21 @@ final class WorkingCib {
   /**
    * Has the nodes that may have lost their storage unfenced again. These include the nodes that
    * were outside the quorum, because a leader may have fenced them and failed before it recorded
-   * that. An unfencing restarts the resources of a node, so it waits until all are stopped or have
-   * failed.
+   * that. An unfencing restarts the resources that require it, so it waits until they are stopped
+   * or have failed.
+   *
+   * @param unaffected the ids of the primitives that do not require unfencing
    */
-  void expireUnfencings() {
+  void expireUnfencings(Set<String> unaffected) {
     for (NodeState state : NodeState.all(cib)) {
       if (!isQuorate()) {
         doubtUnfencing(state.name());
       } else if (state.hasJoined()
           && UNVERIFIED.equals(state.attribute(UNFENCED))
-          && state.histories().stream().noneMatch(OperationHistory::mayRunService)) {
+          && state.histories().stream()
+              .filter(OperationHistory::mayRunService)
+              .allMatch(
+                  each -> unaffected.contains(InstanceIds.stripInstanceNumber(each.resource())))) {
         setAttribute(state.name(), UNFENCED, null);
       }
     }

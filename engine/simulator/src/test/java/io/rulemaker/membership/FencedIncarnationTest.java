@@ -210,6 +210,31 @@ class FencedIncarnationTest {
     assertTrue(cluster.virtual.actualState().canWrite("c"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "quorum", "fencing"})
+  void resourceThatNeedsNoUnfencingDoesNotDelayIt(String requires) throws CibException {
+    String text =
+        CLUSTER + "primitive ping Dummy meta requires=%s\nclone pings ping\n".formatted(requires);
+    configure(text.replace("db 100: c", "db -inf: c"));
+    cluster.run(60_000);
+    cluster.performed.clear();
+
+    cluster.virtual.fencer().setConfirmDelay(600_000);
+    cluster.machine("a").ask(new Command.FenceNow("c", "off", null));
+    cluster.run(5_000);
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+    cluster.run(200_000);
+    cluster.virtual.fencer().setConfirmDelay(0);
+    configure(text);
+    cluster.run(60_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+    assertEquals(Set.of("a", "b", "c"), cluster.nodesOf("ping"));
+    assertTrue(
+        cluster.performed.stream().noneMatch(each -> each.request().resource().equals("ping")));
+  }
+
   private void reconnectDuringFencing(String target, List<String> others) {
     cluster.fencingWorks(false);
     cluster.partition(List.of(target), others);
