@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
@@ -119,7 +120,13 @@ public final class HttpsService implements AutoCloseable {
     threads.setName("https");
     threads.setDaemon(true);
     threads.setStopTimeout(THREAD_STOP_MS);
-    Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
+    // Connections never share a buffer. After a malformed request, Jetty 12.1.16 can leave that
+    // client's bytes in a pooled buffer, where they become the start of another client's request.
+    Server jetty =
+        new Server(
+            threads,
+            new ScheduledExecutorScheduler("https-timer", true),
+            ByteBufferPool.NON_POOLING);
 
     Sessions sessions = new Sessions(System::nanoTime);
     Router router = new Router(new Authentication(console, sessions, logins));
@@ -135,6 +142,9 @@ public final class HttpsService implements AutoCloseable {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // Without a pool, direct buffers would accumulate until a garbage collection.
+    http.setUseInputDirectByteBuffers(false);
+    http.setUseOutputDirectByteBuffers(false);
     // Health checks connect by address, so the Host header need not match the certificate.
     http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
     for (String address : settings.listen()) {

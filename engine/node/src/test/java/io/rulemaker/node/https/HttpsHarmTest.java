@@ -8,15 +8,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that no HTTPS client can disrupt the node or block other clients. */
 @Timeout(120)
@@ -126,6 +130,31 @@ class HttpsHarmTest extends HttpsTest {
       assertTrue(e.getMessage() != null, "closed while the client was writing");
     }
     assertEquals(200, get("/api/v1/status").statusCode());
+  }
+
+  /**
+   * With a buffer pool, the unread bytes of about 1% of these requests become the start of the next
+   * client's request.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"X: ", "Invalid header name: "})
+  void rejectedRequestsDoNotCorruptOtherConnections(String header) throws Exception {
+    String malformed = "GET / HTTP/1.1\r\n" + header + "x".repeat(100_000);
+    for (int round = 0; round < 750; round++) {
+      try (Socket socket = encrypted()) {
+        socket.setTcpNoDelay(true);
+        write(socket, malformed);
+        allOf(socket);
+      } catch (SocketException | SSLException e) {
+        // The server may close the connection while the client is still writing.
+      }
+      try (Socket socket = encrypted()) {
+        socket.setTcpNoDelay(true);
+        write(socket, "GET /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+        String response = new String(allOf(socket), StandardCharsets.UTF_8);
+        assertTrue(response.startsWith("HTTP/1.1 200"), "round " + round + ": " + response);
+      }
+    }
   }
 
   @Test
