@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A simulated operator that sends commands to random members and tracks the acknowledged changes,
@@ -52,11 +53,11 @@ final class SimulatedOperator {
    * A change that one member of a two-node cluster acknowledged without the other member.
    *
    * @param run the instance of the service that acknowledged the change
-   * @param otherRun the instance of the other member's service at that time; null if it was not
-   *     running
+   * @param otherRuns the instances of the other members that were running and may not have had the
+   *     change; there are several while a third member is being added
    * @param base the markers of all changes in the acknowledging member's configuration
    */
-  private record UnreplicatedChange(String run, String otherRun, Set<String> base) {
+  private record UnreplicatedChange(String run, Set<String> otherRuns, Set<String> base) {
     /**
      * Returns whether two changes were concurrent: neither was based on the other, and both
      * acknowledging services were running when one of the changes was made.
@@ -64,7 +65,7 @@ final class SimulatedOperator {
     boolean isConcurrentWith(String marker, UnreplicatedChange other, String otherMarker) {
       return !base.contains(otherMarker)
           && !other.base.contains(marker)
-          && (other.run.equals(otherRun) || run.equals(other.otherRun));
+          && (otherRuns.contains(other.run) || other.otherRuns.contains(run));
     }
   }
 
@@ -481,16 +482,22 @@ final class SimulatedOperator {
   }
 
   private void recordIfSoleWriter(String marker, SimulatedMachine writer) {
-    for (SimulatedMachine other : cluster.machines()) {
-      // A machine that is waiting to be added has no configuration, and is not the writer's peer.
-      boolean isPeer = other != writer && other.disk().durable() != null;
-      // Also treat the change as unreplicated if the members are not yet reliably connected.
-      if (isPeer && (!has(other, marker) || !cluster.isFullyConnected())) {
-        String otherRun = other.serves() ? other.service().instance() : null;
-        Set<String> base = RunQueries.markers(writer.disk().durable().cib());
-        unreplicatedChanges.put(
-            marker, new UnreplicatedChange(writer.service().instance(), otherRun, base));
-      }
+    List<SimulatedMachine> peers =
+        cluster.machines().stream()
+            // A machine that is waiting to be added has no configuration, and is not a peer.
+            .filter(other -> other != writer && other.disk().durable() != null)
+            // Also treat the change as unreplicated if the members are not yet reliably connected.
+            .filter(other -> !has(other, marker) || !cluster.isFullyConnected())
+            .toList();
+    if (!peers.isEmpty()) {
+      Set<String> otherRuns =
+          peers.stream()
+              .filter(SimulatedMachine::serves)
+              .map(other -> other.service().instance())
+              .collect(Collectors.toSet());
+      Set<String> base = RunQueries.markers(writer.disk().durable().cib());
+      unreplicatedChanges.put(
+          marker, new UnreplicatedChange(writer.service().instance(), otherRuns, base));
     }
   }
 

@@ -1,11 +1,13 @@
 package io.rulemaker.harness.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which changes two members without fencing may lose while a third waits to be added. */
 class SimulatedOperatorTest {
@@ -47,6 +51,21 @@ class SimulatedOperatorTest {
   @Test
   void acceptsLossOfOnlyOneOfTwoConflictingChanges() {
     cluster.network().isolate("n2");
+    cluster.pass(30_000);
+    MEMBERS.forEach(this::changeAt);
+
+    assertEquals(Set.of(), operator.lost(Set.of("change-2")));
+    assertEquals(Set.of("change-1", "change-2"), operator.lost(Set.of()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2"})
+  void recognizesConflictWhileThirdMemberHasNoVoteYet(String isolated) {
+    Command add = new Command.AddMembers(List.of(new Command.MemberAddress("n3", List.of())));
+    operator.send(cluster.machine("n1"), add, reply -> assertInstanceOf(Reply.Done.class, reply));
+    cluster.pass(1_000);
+    cluster.network().isolate(isolated);
+    cluster.boot(cluster.machine("n3"));
     cluster.pass(30_000);
     MEMBERS.forEach(this::changeAt);
 
