@@ -299,10 +299,9 @@ final class ConvergenceChecker {
           Elements.find(top, each -> each.is("primitive") && !CibQueries.isConnection(each));
       for (Element primitive : primitives) {
         Set<String> nodes = actualState.nodesOf(primitive.id());
-        // A host that was fenced from its storage and then removed keeps its processes. On the
-        // other hosts, only a fence device works without the storage.
-        boolean device = "stonith".equals(primitive.get("class"));
-        nodes.removeIf(node -> !actualState.canWrite(node) && !(device && isInCluster(node)));
+        // A host that was fenced from its storage and then removed keeps its processes.
+        nodes.removeIf(
+            node -> !actualState.canWrite(node) && (needsStorage(primitive) || !isInCluster(node)));
         int wanted = top.is("clone") ? instanceCount(top) : 1;
         if (nodes.size() != wanted) {
           return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
@@ -320,6 +319,13 @@ final class ConvergenceChecker {
       }
     }
     return null;
+  }
+
+  /** Returns false for a fence device, and for a resource that does not require unfencing. */
+  private static boolean needsStorage(Element primitive) {
+    String requires = NameValueBlocks.get(primitive, "meta_attributes", "requires");
+    return !"stonith".equals(primitive.get("class"))
+        && (requires == null || requires.equals("unfencing"));
   }
 
   private boolean isInCluster(String node) {

@@ -55,7 +55,7 @@ class SimulationRunTest {
   @Tag("system")
   void regressionSeedsPass() throws YamlException {
     assertMatchesList(
-        LongStream.of(1647751, 1649176, 1649956, 1650054, 1651743),
+        LongStream.of(1647751, 1649176, 1649956, 1650054, 1651743, 1835118, 1835380),
         seed -> SimulationRun.run(seed, null));
   }
 
