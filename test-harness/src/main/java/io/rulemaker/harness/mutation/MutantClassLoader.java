@@ -1,8 +1,10 @@
 package io.rulemaker.harness.mutation;
 
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.harness.sim.LibraryPolicies;
 import java.io.File;
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -51,6 +53,13 @@ final class MutantClassLoader extends URLClassLoader {
     return Stream.of(ChildJvm.testClassPath().split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath())
         .toList();
+  }
+
+  /** Also clears Jackson's global cache, which would keep the classes and their compiled code. */
+  @Override
+  public void close() throws IOException {
+    TypeFactory.defaultInstance().clearCache();
+    super.close();
   }
 
   @Override
