@@ -335,6 +335,80 @@ class FencedIncarnationTest {
     changeDeviceAndLoseTarget(false);
   }
 
+  @Test
+  void unfencingThatIsDueDuringAFencingDoesNotUndoIt() throws CibException {
+    useFabricDevice("");
+    cluster.virtual.fencer().setExtraLatency(10_000);
+    cluster.machine("a").ask(new Command.FenceNow("c", "off", null));
+    cluster.run(1_000);
+
+    changeFabricDevice("");
+
+    assertTargetStaysFenced();
+  }
+
+  @Test
+  void slowUnfencingDoesNotUndoALaterFencing() throws CibException {
+    beginSlowUnfencing();
+
+    cluster.machine("a").ask(new Command.FenceNow("c", "off", null));
+
+    assertTargetStaysFenced();
+  }
+
+  @Test
+  void slowUnfencingDoesNotUndoTheFencingOfALostNode() throws CibException {
+    beginSlowUnfencing();
+
+    isolateTarget();
+
+    assertTargetStaysFenced();
+  }
+
+  @Test
+  void fencingThatWaitedForAnUnfencingSparesARebootedNode() throws CibException {
+    beginSlowUnfencing();
+    cluster.machine("c").powerOff();
+    cluster.run(5_000);
+
+    cluster.machine("c").start();
+    cluster.run(120_000);
+
+    assertNull(cluster.machine("c").left);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertTrue(cluster.virtual.actualState().canWrite("c"));
+  }
+
+  private void beginSlowUnfencing() throws CibException {
+    useFabricDevice("pcmk_action_limit=-1");
+    cluster.virtual.fencer().setExtraLatency(20_000);
+    changeFabricDevice("pcmk_action_limit=-1");
+    cluster.run(1_000);
+    cluster.virtual.fencer().setExtraLatency(0);
+  }
+
+  private void useFabricDevice(String parameters) throws CibException {
+    configureFabric("ip=192.0.2.1 " + parameters);
+    cluster.run(60_000);
+  }
+
+  /** Makes the cluster unfence all nodes again. */
+  private void changeFabricDevice(String parameters) throws CibException {
+    configureFabric("ip=192.0.2.2 " + parameters);
+  }
+
+  private void configureFabric(String parameters) throws CibException {
+    configure(
+        CLUSTER.replace("fence_scsi", "fence_brocade params " + parameters)
+            + "property concurrent-fencing=true\n");
+  }
+
+  private void assertTargetStaysFenced() {
+    cluster.run(120_000);
+    assertTrue(cluster.nodesOf("db").stream().anyMatch(OTHERS::contains));
+    assertFalse(cluster.virtual.actualState().canWrite("c"));
+  }
+
   private void changeDeviceAndLoseTarget(boolean concurrent) throws CibException {
     String fabric = CLUSTER.replace("fence_scsi", "fence_brocade params ip=ADDRESS");
     String settings = "property transition-delay=5s concurrent-fencing=" + concurrent + "\n";

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ public final class FencingCoordinator {
 
   /**
    * Starts a fencing. The result goes to {@code client}, which is null if the controller requested
-   * the fencing.
+   * the fencing. A fencing waits for the pending unfencings of its target, which could undo it.
    */
   public void begin(
       FenceNode action,
@@ -74,7 +75,28 @@ public final class FencingCoordinator {
     } else {
       stopUnfencing(action.request().target());
     }
-    dispatchToNext(add(action, origin, targetInstance, client), fencers);
+    PendingFencing fencing = add(action, origin, targetInstance, client);
+    blockersOf(fencing).forEach(this::resend);
+    if (blockersOf(fencing).isEmpty()) {
+      dispatchToNext(fencing, fencers);
+    }
+  }
+
+  /** Returns the unfencings that must end before a fencing is dispatched. */
+  private List<PendingFencing> blockersOf(PendingFencing fencing) {
+    return running.stream()
+        .filter(other -> other.request().unfences() && !fencing.request().unfences())
+        .filter(other -> other.target().equals(fencing.target()))
+        .toList();
+  }
+
+  /** Repeats the request to a remote fencer, because the first message may have been lost. */
+  private void resend(PendingFencing fencing) {
+    if (fencing.fencer == null) {
+      blockersOf(fencing).forEach(this::resend);
+    } else if (!fencing.fencer.equals(self.name())) {
+      out.send(fencing.fencer, fencing.dispatched());
+    }
   }
 
   private PendingFencing add(
@@ -99,9 +121,7 @@ public final class FencingCoordinator {
       if (earlier.covers(action.request(), targetInstance)
           && (earlier.isRecentClientRequest(self.nowMs())
               || earlier.isRepeatedBy(action.request(), disk.cib()))) {
-        if (!requireNonNull(earlier.fencer).equals(self.name())) {
-          out.send(earlier.fencer, earlier.dispatched()); // The first message may have been lost.
-        }
+        resend(earlier);
         earlier.awaited = action;
         return true;
       }
@@ -347,15 +367,34 @@ public final class FencingCoordinator {
    * @return the failure events for the fencings that no remaining node can execute
    */
   public List<Event> abandon(String fencer, Collection<String> fencers) {
+    String reason = fencer + " was lost while it performed the fencing";
+    List<Event> failed = dispatchOrFail(each -> fencer.equals(each.fencer), fencers, reason);
+    failed.addAll(dispatchWaiting(fencers));
+    return failed;
+  }
+
+  /**
+   * Dispatches the fencings that no longer wait for an unfencing.
+   *
+   * @return the failure events for those that became obsolete while they waited
+   */
+  public List<Event> dispatchWaiting(Collection<String> fencers) {
+    return dispatchOrFail(
+        each -> each.fencer == null && blockersOf(each).isEmpty(),
+        fencers,
+        "its target rejoined, or quorum was lost, while it waited for an unfencing");
+  }
+
+  private List<Event> dispatchOrFail(
+      Predicate<PendingFencing> selected, Collection<String> fencers, String reason) {
     List<Event> failed = new ArrayList<>();
     for (PendingFencing fencing : List.copyOf(running)) {
-      if (fencer.equals(fencing.fencer) && !dispatchToNext(fencing, fencers)) {
-        String reason = fencer + " was lost while it performed the fencing";
-        FencingResult lost = new FencingResult(Outcome.FAILED, reason, null);
+      if (selected.test(fencing) && !dispatchToNext(fencing, fencers)) {
+        FencingResult result = new FencingResult(Outcome.FAILED, reason, null);
         running.remove(fencing);
-        history.record(fencing, lost);
-        failed.addAll(fencing.resultEvents(lost));
-        fencing.notifyClient(lost);
+        history.record(fencing, result);
+        failed.addAll(fencing.resultEvents(result));
+        fencing.notifyClient(result);
       }
     }
     return failed;

@@ -31,7 +31,9 @@ public final class PendingFencing {
   /** The stored CIB at the time at which the fencing began. */
   private final Element stored;
 
+  /** The node that performs the fencing; null while it waits for an unfencing. */
   @Nullable String fencer;
+
   @Nullable FencingResult worst;
   boolean noRetry;
 
@@ -155,7 +157,7 @@ public final class PendingFencing {
 
   /** Returns the entry that shows this fencing as pending in the history. */
   Fencing toEntry() {
-    String detail = "by " + fencer;
+    String detail = fencer == null ? "waits for an unfencing" : "by " + fencer;
     if (waitsForWatchdog()) {
       detail +=
           "; includes a watchdog wait of %s s unless a fence device succeeds"

@@ -108,7 +108,9 @@ final class ActionDispatcher {
   /** Returns whether an action has nothing to wait for. Without quorum, no commit can follow. */
   private boolean isReady(Effect effect) {
     if (effect instanceof FenceNode unfencing) {
-      return !term.quorate() || registry.mayRestoreAccess(unfencing.request().target());
+      String target = unfencing.request().target();
+      return !fencings.targets().contains(target)
+          && (!term.quorate() || registry.mayRestoreAccess(target));
     }
     PerformOperation action = (PerformOperation) effect;
     return (view.isMember(action.node()) || term.followers().isIntroduced(action.node()))
@@ -351,7 +353,7 @@ final class ActionDispatcher {
       String reason = " is not fenced, because this node cannot reach the message brokers";
       skip(action, Outcome.FAILED, target + reason);
     } else if (unfences && !isReady(action)) {
-      deferred.add(action); // Another leader may still inherit a record of its fencing.
+      deferred.add(action); // It could undo a fencing that is pending, or still on record.
     } else if (unfences
         && !term.quorate()
         && (registry.isRecorded(target) || !guard.holds(target).isEmpty())) {
