@@ -128,9 +128,17 @@ final class MigrationHistory {
       if (source != null && source.online()) {
         history.resource.seen.migrate(source, target);
       }
-    } else if (!sourceChanged) {
+    } else if (!sourceChanged && !wasFoundStopped(history, departure)) {
       disallowMigration(history);
     }
+  }
+
+  /** A probe replaces the entry of the stop that ended a migration on its source (ST-37e). */
+  private boolean wasFoundStopped(ResourceHistory history, OperationEntry departure) {
+    return cluster.options().isRulemakerCluster()
+        && index.operations(history.resource.historyId(), history.node.name).stream()
+            .filter(e -> e.probe() && e.ended(ExitCode.NOT_RUNNING))
+            .anyMatch(e -> OperationOrder.newer(e, departure));
   }
 
   /** Returns whether the resource has since been stopped, activated or probed on its source. */

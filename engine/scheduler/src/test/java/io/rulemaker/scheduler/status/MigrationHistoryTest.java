@@ -16,6 +16,8 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the interpretation of live migration histories (chapter 02 §8.2). */
 class MigrationHistoryTest {
@@ -120,6 +122,28 @@ class MigrationHistoryTest {
     assertEquals(List.of("n1", "n2"), names(read().seen.activeOn));
     String summary = String.join("\n", decision.summary().lines()).replaceAll(" +", " ");
     assertTrue(summary.contains("Stop a ( n1 )"), summary);
+  }
+
+  /** The probe has replaced the stop on the source, and a reboot has erased the arrival. */
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void oldMigrationDoesNotFailResourceAfterItsSourceWasProbed(String node) {
+    Observed later = Observed.cluster("n1", "n2", "n3");
+    later.option("cluster-infrastructure", "rulemaker");
+    later.primitive("a");
+    later
+        .record("n1", "a", "migrate_to", 0, 0)
+        .set("migrate_source", "n1")
+        .set("migrate_target", "n2");
+    List.of("n1", "n2", "n3").forEach(each -> later.record(each, "a", "monitor", 0, 7));
+    later.record(node, "a", "start", 0, 0);
+
+    Decision decision =
+        new Scheduler(PolicySet.builtIn()).decide(later.read(), ScoreListener.NONE, synapse -> {});
+
+    assertEquals(List.of(node), names(Observed.primitive(later.read(), "a").seen.activeOn));
+    String summary = String.join("\n", decision.summary().lines());
+    assertFalse(summary.contains("Recover"), summary);
   }
 
   @Test
