@@ -265,10 +265,15 @@ final class CommitChecker implements Watcher {
           && !cluster.actualState().canWrite(other)
           && hasValue(cib, "provides", "unfencing")
           && !hasValue(cib, "requires", "quorum|nothing")
-          && committedRecord(leader, start.term(), other).mayRun()) {
+          && mayBeUnfenced(committedRecord(leader, start.term(), other))) {
         throw unrecorded(leader.instance(), start, "the fencing of " + other);
       }
     }
+  }
+
+  /** A fenced incarnation stays out, even if a late migration has made it count as lost again. */
+  private static boolean mayBeUnfenced(NodeRecord stored) {
+    return stored.mayRun() && !stored.fenced();
   }
 
   private static boolean hasValue(Element cib, String name, String pattern) {

@@ -55,7 +55,9 @@ class SimulationRunTest {
   @Tag("system")
   void regressionSeedsPass() throws YamlException {
     assertMatchesList(
-        LongStream.of(1647751, 1649176, 1649956, 1650054, 1651743, 1835118, 1835380),
+        LongStream.of(
+            1647751, 1649176, 1649956, 1650054, 1651743, 1835118, 1835380, 1838273, 1839822,
+            1839825),
         seed -> SimulationRun.run(seed, null));
   }
 
