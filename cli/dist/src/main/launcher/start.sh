@@ -67,6 +67,8 @@ start_jvm() {
     *) files="short $quiet" ;;
   esac
   for file in $files; do options+=("@$launcher_files/$file.options"); done
+  # Library caches keep the compiled code of about a quarter of the mutants.
+  [ "${1:-} ${2:-}" != "try mutants" ] || options+=(-XX:ReservedCodeCacheSize=400m)
   if [[ $files == node* ]]; then
     # The JVM raises this limit, but agents get the original one.
     options+=(-Drulemaker.open-files="$(ulimit -Sn)")
