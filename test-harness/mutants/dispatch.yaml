@@ -118,6 +118,7 @@
     A follower accepts actions only from its current leader and term (the term check of
     OperationRunner masks this, and is also removed).
   section: action-dispatch
+  test: io.rulemaker.membership.DeposedLeaderTest#followerRejectsDelayedStartFromDeposedLeader
   edits:
     - class: io.rulemaker.membership.voter.LeaderMessageHandler
       find: 'if (following == null || !sender.equals(following.leader())) {'

@@ -45,10 +45,29 @@
       find: 'unfences && guard.contact(target) != Contact.ADMITTED'
       replace: 'false'
 
+- name: unfencing-during-fencing
+  safeguard: An unfencing waits for the pending fencings of its target.
+  section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#unfencingThatIsDueDuringAFencingDoesNotUndoIt
+  edits:
+    - class: io.rulemaker.membership.leader.ActionDispatcher
+      find: '!fencings.targets().contains(target)'
+      replace: 'true'
+
+- name: fencing-during-unfencing
+  safeguard: A fencing waits for the pending unfencings of its target.
+  section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#slowUnfencingDoesNotUndoALaterFencing
+  edits:
+    - class: io.rulemaker.membership.fencing.FencingCoordinator
+      find: 'other.request().unfences() && !fencing.request().unfences()'
+      replace: 'false'
+
 - name: fencing-applies-to-later-instance
   safeguard: >-
     The result of a fencing applies to the targeted instance, never to one that started later.
   section: fencing
+  test: io.rulemaker.membership.HealthyQuorumTest#doesNotApplyLateFencingConfirmationToRebootedExecutor
   edits:
     - class: io.rulemaker.membership.leader.FencingHandler
       find: '!fencing.hasTargetRestarted()'

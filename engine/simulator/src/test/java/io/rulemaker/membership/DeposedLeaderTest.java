@@ -3,6 +3,8 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
@@ -95,6 +97,32 @@ class DeposedLeaderTest {
   @Test
   void detectsStartReportedOnlyToDeposedLeader() {
     dispatchUnobservedAction();
+    assertNeverMultipleActive();
+  }
+
+  @Test
+  void followerRejectsDelayedStartFromDeposedLeader() {
+    setAttribute("a", "away", "1");
+    cluster.settle();
+    PerformOperation start =
+        cluster.performed.stream()
+            .filter(action -> action.node().equals("c") && action.request().is(Task.START))
+            .filter(action -> action.request().resource().equals("db"))
+            .findFirst()
+            .orElseThrow();
+    setAttribute("c", "away", "1");
+    cluster.settle();
+    cluster.machine("a").powerOff();
+    cluster.run(20_000);
+    assertEquals(Set.of("x"), cluster.nodesOf("db"));
+
+    var unusedKey = new TransitionKey(1, 1_000, 0, "the deposed leader");
+    var delayed = new PerformOperation(unusedKey, start.term(), "c", start.request());
+    String instance = cluster.virtual.machine("c").service().instance();
+    cluster
+        .machine("c")
+        .step(new MemberInput.MessageReceived("a", new MemberMessage.Dispatch(delayed, instance)));
+
     assertNeverMultipleActive();
   }
 
