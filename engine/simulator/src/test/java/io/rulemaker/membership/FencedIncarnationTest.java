@@ -11,9 +11,13 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.simulator.SimulatedService;
+import io.rulemaker.simulator.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -247,6 +251,40 @@ class FencedIncarnationTest {
     cluster.fencingMs = 50;
     cluster.heal();
     cluster.run(60_000);
+  }
+
+  /** The unfencing would let the member win a fencing race that it has already lost. */
+  @Test
+  void memberOfAPairDoesNotTakeOverItsOwnUnfencingFromItsLostPeer() throws CibException {
+    String pair =
+        CLUSTER.replace("node 2: b\n", "").replace("fence_scsi", "fence_brocade")
+            + "property concurrent-fencing=true\n";
+    Element cib = ClusterReader.parse(pair, "the test", ClusterReader.Status.NONE);
+    cluster =
+        new ScriptedCluster(
+            Set.of(ScriptedCluster.QuorumOption.TWO_NODE), CibWriter.write(cib), "a", "c");
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.virtual.fencer().setExtraLatency(10_000);
+    List<String> fencersOfA = new ArrayList<>();
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void fencing(SimulatedService fencer, Effect.FenceNode action) {
+            if (action.request().unfences() && action.request().target().equals("a")) {
+              fencersOfA.add(fencer.node());
+            }
+          }
+        });
+    cluster.startAll();
+    cluster.until(() -> !fencersOfA.isEmpty());
+    assertEquals("a", cluster.machine("c").state().leader());
+
+    cluster.virtual.fencer().setBroken("c", true);
+    cluster.partition(List.of("a"), List.of("c"));
+    cluster.run(120_000);
+
+    assertEquals(List.of("c"), fencersOfA);
+    assertFalse(cluster.virtual.actualState().canWrite("a"));
   }
 
   @Test

@@ -362,11 +362,14 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Reassigns the fencings that a lost follower was executing to other nodes.
+   * Reassigns the fencings that a lost follower was executing to other nodes. Its unfencings fail
+   * instead, because the loss may have made them unsafe; the next decision checks that.
    *
    * @return the failure events for the fencings that no remaining node can execute
    */
   public List<Event> abandon(String fencer, Collection<String> fencers) {
+    running.forEach(
+        each -> each.noRetry |= each.request().unfences() && fencer.equals(each.fencer));
     String reason = fencer + " was lost while it performed the fencing";
     List<Event> failed = dispatchOrFail(each -> fencer.equals(each.fencer), fencers, reason);
     failed.addAll(dispatchWaiting(fencers));
