@@ -371,13 +371,11 @@ public final class FencingCoordinator {
     running.forEach(
         each -> each.noRetry |= each.request().unfences() && fencer.equals(each.fencer));
     String reason = fencer + " was lost while it performed the fencing";
-    List<Event> failed = dispatchOrFail(each -> fencer.equals(each.fencer), fencers, reason);
-    failed.addAll(dispatchWaiting(fencers));
-    return failed;
+    return dispatchOrFail(each -> fencer.equals(each.fencer), fencers, reason);
   }
 
   /**
-   * Dispatches the fencings that no longer wait for an unfencing.
+   * Dispatches the fencings that no longer wait for an unfencing. The lease must be valid.
    *
    * @return the failure events for those that became obsolete while they waited
    */

@@ -159,6 +159,12 @@ final class ActionDispatcher {
     }
   }
 
+  void resumeFencings() {
+    if (term.isActive() && !term.guard().isLeaseInDoubt()) {
+      results.addAll(fencings.dispatchWaiting(term.followers().names()));
+    }
+  }
+
   /** Sends an action to a node, unless it could violate mutual exclusion. */
   void send(PerformOperation action) {
     String node = action.node();

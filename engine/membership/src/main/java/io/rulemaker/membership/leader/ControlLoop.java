@@ -170,6 +170,7 @@ public final class ControlLoop {
   void execute(Effects effects) {
     dispatcher.renewReservations();
     effects.all().forEach(this::executeEffect);
+    dispatcher.resumeFencings();
     promises.applySettings();
     registry.forgetDeletedNodes();
     publish();

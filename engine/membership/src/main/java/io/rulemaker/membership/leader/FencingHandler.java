@@ -142,7 +142,6 @@ final class FencingHandler {
       events.addAll(
           fencing.awaitedEvents(new FencingResult(Outcome.FAILED, reason, result.device())));
     }
-    events.addAll(fencings.dispatchWaiting(term.followers().names()));
     loop.run(events);
     fencing.notifyClient(result);
   }
