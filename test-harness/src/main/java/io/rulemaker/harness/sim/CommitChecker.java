@@ -2,6 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
@@ -37,6 +38,7 @@ import java.util.function.Predicate;
  */
 final class CommitChecker implements Watcher {
   private final VirtualCluster cluster;
+  private final Set<TransitionKey> unfencings = new HashSet<>();
   private final QuorumOracle voters;
   private final MembershipChecker membership;
   private final NavigableMap<ConfigurationVersion, Copies> versions = new TreeMap<>();
@@ -217,6 +219,8 @@ final class CommitChecker implements Watcher {
       recordWrite(service, new MemberDocument(copy.term(), copy.cibTerm(), copy.cib()));
     } else if (message instanceof MemberMessage.LeaveRequest) {
       fenced(service.node());
+    } else if (message instanceof Effect.FenceNode action) {
+      fencing(service, action);
     } else if (message instanceof Effect.PerformOperation action
         && action.request().type().isActivating()
         && cluster.fences()
@@ -225,12 +229,13 @@ final class CommitChecker implements Watcher {
     }
   }
 
-  /** The fencer of a leader is the first to try an unfencing. */
+  /** Checks the first attempt of an unfencing, on whichever node the leader has chosen. */
   @Override
   public void fencing(SimulatedService fencer, Effect.FenceNode action) {
     String target = action.request().target();
     if (action.request().unfences()
         && action.key().transition() > 0
+        && unfencings.add(action.key())
         && fencer.leads()
         && RunQueries.claimsQuorum(fencer)
         && !committedRecord(fencer, action.term(), target).mayRun()) {

@@ -57,7 +57,7 @@ class SimulationRunTest {
     assertMatchesList(
         LongStream.of(
             1647751, 1649176, 1649956, 1650054, 1651743, 1835118, 1835380, 1838273, 1839822,
-            1839825, 1842490),
+            1839825, 1842490, 1852108, 1857036, 1859497),
         seed -> SimulationRun.run(seed, null));
   }
 
