@@ -11,6 +11,7 @@
   safeguard: >-
     A fencing also applies to the later instances that inherit its resources.
   section: fencing
+  test: io.rulemaker.membership.FencedIncarnationTest#restartOfTheServiceDoesNotEndTheFencing
   edits:
     - class: io.rulemaker.membership.Incarnation
       find: 'previous != null'

@@ -158,6 +158,17 @@ class FencedIncarnationTest {
   }
 
   @Test
+  void restartOfTheServiceDoesNotEndTheFencing() {
+    isolateTarget();
+    cluster.machine("c").kill();
+    cluster.heal();
+
+    cluster.machine("c").start();
+
+    assertTargetStaysFenced();
+  }
+
+  @Test
   void appliesToAnExecutorThatReconnectsToARestartedLeaderDuringTheFencing() {
     cluster.addExecutor("x").start();
     cluster.run(10_000);
