@@ -68,7 +68,7 @@ final class KafkaClients {
       plainProducer =
           settings.executor()
               ? presencePublisher.producer()
-              : MessageSender.producer(settings, Map.of());
+              : MessageSender.messageProducer(settings, Map.of());
       sender = new MessageSender(currentSettings, outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
       reset();

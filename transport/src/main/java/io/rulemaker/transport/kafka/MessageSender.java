@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,17 @@ final class MessageSender implements AutoCloseable {
     properties.put("delivery.timeout.ms", String.valueOf(deliveryTimeoutMs(settings)));
     properties.putAll(overrides);
     return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  /**
+   * Creates a member's producer for messages. It sends one request at a time: if the brokers reject
+   * its first batch as too large, they accept the next one, and never the parts of the first.
+   */
+  static Producer<byte[], byte[]> messageProducer(
+      KafkaSettings settings, Map<String, String> overrides) {
+    Map<String, String> properties = new HashMap<>(overrides);
+    properties.put("max.in.flight.requests.per.connection", "1");
+    return producer(settings, properties);
   }
 
   private static long deliveryTimeoutMs(KafkaSettings settings) {
@@ -260,7 +272,7 @@ final class MessageSender implements AutoCloseable {
         String.valueOf(Math.min(2 * deliveryTimeoutMs(settings.get()), MAX_TRANSACTION_TIMEOUT_MS));
     try {
       leaderProducer =
-          producer(
+          messageProducer(
               settings.get(), Map.of("transactional.id", id, "transaction.timeout.ms", timeoutMs));
     } catch (KafkaException e) {
       outranked.accept(

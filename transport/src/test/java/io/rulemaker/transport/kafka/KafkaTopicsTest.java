@@ -20,8 +20,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,6 +214,35 @@ class KafkaTopicsTest {
                 .map(String::hashCode)
                 .toList());
       }
+    }
+  }
+
+  /** The brokers accept any sequence number in the first batch that they store for a producer. */
+  @RepeatedTest(value = 10, failureThreshold = 1)
+  void smallBatchDoesNotOvertakeRejectedFirstBatch(@TempDir Path dir, RepetitionInfo round)
+      throws Exception {
+    TestKeys keys = new TestKeys(dir);
+    String cluster = "first-batch-" + round.getCurrentRepetition();
+    try (WatchedMember a =
+            new WatchedMember("a", cluster, broker.address(), Map.of(), keys.of("a"), 1);
+        WatchedMember b =
+            new WatchedMember("b", cluster, broker.address(), Map.of(), keys.of("b"), 1)) {
+      a.channel().setLossDetection(TIMEOUT_MS);
+      b.channel().setLossDetection(TIMEOUT_MS);
+      a.await(0, line -> line.matches("VIEW .(a, b|b, a)."), "both members");
+      String topic = settings(cluster, 1).messagesTopic();
+      alter(topic, "max.message.bytes", "16384");
+      try (var other = MessageSender.producer(settings(cluster, 1), Map.of())) {
+        for (var partition : other.partitionsFor(topic)) { // An empty partition is stricter.
+          other.send(new ProducerRecord<>(topic, partition.partition(), null, new byte[1])).get();
+        }
+      }
+
+      // The parts fill one batch and begin a second one, which is below the limit.
+      String text = "x".repeat(128 << 10);
+      a.channel().send("b", text.getBytes(StandardCharsets.UTF_8));
+
+      b.await(0, ("GOT " + text)::equals, "the message");
     }
   }
 
