@@ -108,6 +108,35 @@ class NoQuorumFencingTest {
     assertEquals(Set.of(), cluster.nodesOf("db"));
   }
 
+  /** The executor is not fenced with the members, so the scheduler could place db there. */
+  @Test
+  void leaderThatFencesItselfStartsNothingOnExecutor() {
+    String cib =
+        ScriptedCluster.cib(true, "c")
+            .replaceFirst("<nodes>.*</nodes>", "<nodes/>")
+            .replace(
+                "<operations>",
+                "<meta_attributes id='meta'><nvpair id='r' name='requires' value='quorum'/>"
+                    + "</meta_attributes><operations>");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
+    cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.settle();
+    cluster.setProperty("no-quorum-policy", "fence");
+    cluster.settle();
+    cluster.performed.clear();
+    cluster.fencingMs = 5_000;
+
+    cluster.machine("b").powerOff();
+    cluster.machine("c").powerOff();
+    cluster.until(() -> cluster.fenced.stream().anyMatch(f -> f.request().target().equals("a")));
+    cluster.machine("a").answer(new Command.ConfirmDown("c"));
+    cluster.run(60_000);
+
+    assertEquals(
+        List.of(), cluster.performed.stream().filter(each -> each.request().activates()).toList());
+  }
+
   @Test
   void isolatedLeaderDoesNotFenceExecutorOfMajority() {
     String cib = ScriptedCluster.cib(true, "x").replaceFirst("<nodes>.*</nodes>", "<nodes/>");

@@ -95,14 +95,18 @@ final class ActionDispatcher {
   void submit(PerformOperation action) {
     if (!isReady(action)) {
       deferred.add(action);
-    } else if (isListed(action)
-        || !action.request().type().isActivating()
-        || "ignore".equals(control.noQuorumPolicy())) {
+    } else if (!action.request().type().isActivating() || mayActivate(action)) {
       sendWhenReserved(action);
     } else {
       control.note("cannot activate resources on " + action.node() + " without quorum");
       results.add(action.finished(OperationResult.expired()));
     }
+  }
+
+  /** The scheduler permits any start under {@code fence}, but executors are not fenced by it. */
+  private boolean mayActivate(PerformOperation action) {
+    String policy = term.quorate() ? null : control.noQuorumPolicy();
+    return "ignore".equals(policy) || (!"fence".equals(policy) && isListed(action));
   }
 
   /** Returns whether an action has nothing to wait for. Without quorum, no commit can follow. */
