@@ -369,6 +369,26 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     assertRunsOn("a", "b", "x");
   }
 
+  /** The start stays pending on the lost node for as long as its fencing fails. */
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void startOnALostNodeIsNotRepeatedOnTheNodeThatHasTakenOver(String lost) {
+    String db = "primitive db Dummy meta requires=quorum\nlocation second db 50: b\n";
+    start("");
+    cluster.fencingWorks(false);
+    cluster.startMs = 30_000;
+    configure(db + "location home db 100: " + lost + "\n");
+    cluster.startMs = 100;
+    cluster.machine(lost).powerOff();
+    cluster.run(30_000);
+    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+    cluster.performed.clear();
+
+    submit(new Event.AttributeChanged("a", "unrelated", "2"));
+
+    assertEquals(List.of(), cluster.performed);
+  }
+
   @Test
   void failedProbeExpiresWithoutAnotherEvent() {
     start(HOME + "rsc_defaults failure-timeout=60s\n");

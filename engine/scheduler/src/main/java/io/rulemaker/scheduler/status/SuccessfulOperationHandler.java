@@ -67,7 +67,10 @@ record SuccessfulOperationHandler(Cluster cluster, MigrationHistory migrations) 
     }
     switch (entry.task()) {
       case START -> {
-        history.resource.seen.markStartPending();
+        // On a lost node it never ends, and would be repeated wherever the resource is recovered.
+        if (history.node.online() || !cluster.options().isRulemakerCluster()) {
+          history.resource.seen.markStartPending();
+        }
         history.setRole(history.activeRole());
       }
       case PROMOTE -> history.setRole(Role.PROMOTED);
