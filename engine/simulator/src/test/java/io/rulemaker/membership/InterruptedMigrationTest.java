@@ -212,6 +212,22 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     assertFalse(tasksOn("b").contains("stop"));
   }
 
+  /** The source keeps its {@code migrate_to} entry, but the target loses its half. */
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void completedMigrationIsNotResumedAfterItsTargetIsRefreshed(String target) {
+    start(migratableOn("a"));
+    configure(migratableOn(target));
+    cluster.performed.clear();
+
+    submit(new Event.HistoryCleared("db", target, false));
+    submit(new Event.AttributeChanged("b", "unrelated", "1"));
+
+    assertRunsOn(target);
+    assertEquals(List.of("monitor"), tasksOn(target));
+    assertEquals(List.of(), tasksOn("a"));
+  }
+
   /** The promotion replaces the history entry of the start that followed the migration. */
   @Test
   void completedMigrationDoesNotRestartLaterCloneInstance() {

@@ -80,6 +80,9 @@ final class MigrationHistory {
     if (!hasLeftSource(history, departure)) {
       history.resource.seen.setDeparture(new Departure(history.node, route.target));
     }
+    if (isSuperseded(history, departure, route.target)) {
+      return;
+    }
     if (isInterruptedCloneMigration(history.resource, route, departure)) {
       history.setRole(Role.STARTED);
       disallowMigration(history);
@@ -128,17 +131,27 @@ final class MigrationHistory {
       if (source != null && source.online()) {
         history.resource.seen.migrate(source, target);
       }
-    } else if (!sourceChanged && !wasFoundStopped(history, departure)) {
+    } else if (!sourceChanged) {
       disallowMigration(history);
     }
   }
 
-  /** A probe replaces the entry of the stop that ended a migration on its source (ST-37e). */
-  private boolean wasFoundStopped(ResourceHistory history, OperationEntry departure) {
+  /**
+   * Returns whether later results have replaced all that a step of a migration says about its two
+   * nodes (ST-37e). Its entry stays in the history, whereas the entry of the stop or of the other
+   * step is lost in a probe, a refresh or a restart.
+   */
+  private boolean isSuperseded(ResourceHistory history, OperationEntry step, String peer) {
+    String id = history.resource.id;
     return cluster.options().isRulemakerCluster()
-        && index.operations(history.resource.historyId(), history.node.name).stream()
-            .filter(e -> e.probe() && e.ended(ExitCode.NOT_RUNNING))
-            .anyMatch(e -> OperationOrder.newer(e, departure));
+        && hasResultSince(history.resource.historyId(), history.node.name, step)
+        && (isUnknown(id, peer) || hasResultSince(id, peer, step));
+  }
+
+  private boolean hasResultSince(String id, String node, OperationEntry since) {
+    return index.operations(id, node).stream()
+        .filter(e -> e.probe() || (changesState(e) && !e.pending()))
+        .anyMatch(e -> OperationOrder.newer(e, since));
   }
 
   /** Returns whether the resource has since been stopped, activated or probed on its source. */
@@ -239,7 +252,7 @@ final class MigrationHistory {
   /** Applies a failed {@code migrate_to} (ST-38). */
   void applyFailedMigrateTo(ResourceHistory history, OperationEntry departure) {
     Route route = Route.of(departure, history.node, true);
-    if (route == null) {
+    if (route == null || isSuperseded(history, departure, route.target)) {
       return;
     }
     history.setRole(Role.STARTED);
@@ -263,7 +276,7 @@ final class MigrationHistory {
   /** Applies a failed {@code migrate_from} (ST-39). */
   void applyFailedMigrateFrom(ResourceHistory history, OperationEntry arrival) {
     Route route = Route.of(arrival, history.node, false);
-    if (route == null) {
+    if (route == null || isSuperseded(history, arrival, route.source)) {
       return;
     }
     history.setRole(Role.STARTED);

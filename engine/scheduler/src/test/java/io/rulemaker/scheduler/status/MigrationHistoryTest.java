@@ -17,6 +17,7 @@ import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the interpretation of live migration histories (chapter 02 §8.2). */
@@ -144,6 +145,30 @@ class MigrationHistoryTest {
     assertEquals(List.of(node), names(Observed.primitive(later.read(), "a").seen.activeOn));
     String summary = String.join("\n", decision.summary().lines());
     assertFalse(summary.contains("Recover"), summary);
+  }
+
+  /** Both nodes have newer results, so neither the departure nor its failure says anything. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, stop, 0, 0, n2",
+    "0, monitor, 7, 0, n2",
+    "0, monitor, 0, 7, n1",
+    "1, stop, 0, 0, n2",
+    "1, monitor, 0, 7, n1"
+  })
+  void migrationIsOverWhenBothNodesHaveNewerResults(
+      int departed, String task, int onSource, int onTarget, String activeOn) {
+    observed.option("cluster-infrastructure", "rulemaker");
+    departure(departed);
+    observed.record("n1", "a", task, 0, onSource);
+    observed.record("n2", "a", "monitor", 0, onTarget);
+
+    Primitive a = read();
+
+    assertEquals(List.of(activeOn), names(a.seen.activeOn));
+    assertEquals(List.of(), a.seen.danglingSources);
+    assertNull(a.migrationTarget());
+    assertTrue(departed != 0 || !a.hasFailed());
   }
 
   @Test
