@@ -65,7 +65,7 @@ public final class ActualState {
   /** The nodes that a device has fenced from the shared storage. A reboot does not change this. */
   private final Set<String> withoutStorage = new HashSet<>();
 
-  private boolean servicesNeedStorage;
+  private Predicate<String> needsStorage = resource -> false;
 
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class ActualState {
   public OperationResult perform(OperationRequest request) {
     OperationResult result = apply(request);
     boolean usesStorage =
-        servicesNeedStorage
+        needsStorage.test(InstanceIds.stripInstanceNumber(request.resource()))
             && !request.agent().standard().equals("stonith")
             && (request.is(Task.MONITOR) || request.type().activatesLocally());
     return usesStorage && !canWrite(request.node()) && ExitCode.isHealthy(result.exitCode())
@@ -239,9 +239,13 @@ public final class ActualState {
     return !withoutStorage.contains(node);
   }
 
-  /** Makes starts, promotions and monitors fail on nodes that cannot write to the storage. */
-  public void requireStorage() {
-    servicesNeedStorage = true;
+  /**
+   * Makes starts, promotions and monitors fail on nodes that cannot write to the storage.
+   *
+   * @param resources selects the primitives that use the storage, by ID
+   */
+  public void requireStorage(Predicate<String> resources) {
+    needsStorage = resources;
   }
 
   /** Fences a node from the storage. Its services keep running, but can do no harm. */

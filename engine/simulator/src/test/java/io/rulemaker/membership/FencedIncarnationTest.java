@@ -362,7 +362,7 @@ class FencedIncarnationTest {
   @ValueSource(booleans = {true, false})
   void nodeRegainsItsStorageAfterAStartHasFailedWithoutIt(boolean failureIsFatal) {
     cluster.setProperty("start-failure-is-fatal", Boolean.toString(failureIsFatal));
-    cluster.virtual.actualState().requireStorage();
+    cluster.virtual.actualState().requireStorage(resource -> true);
     cluster.virtual.actualState().revokeStorage("c"); // No leader learns of this fencing.
     cluster.run(60_000);
     cluster

@@ -34,6 +34,9 @@ final class FencingChecker implements Watcher {
   /** The last leader with quorum that has admitted each instance. */
   private final Map<String, SimulatedService> admitted = new HashMap<>();
 
+  /** The first term in which each instance was admitted. */
+  private final Map<String, Long> firstTerms = new HashMap<>();
+
   /** The newest instance of each node when it was last fenced. */
   private final Map<String, SimulatedService> lastFenced = new HashMap<>();
 
@@ -53,7 +56,10 @@ final class FencingChecker implements Watcher {
    */
   private final Set<Fencing> reliedUpon = new HashSet<>();
 
-  /** A fencing. {@code wasAdmitted} is false for an instance that had only just started. */
+  /**
+   * A fencing. {@code wasAdmitted} is false for an instance that its leader cannot know: one that
+   * had only just started, or that only a later leader has admitted.
+   */
   private record Fencing(
       SimulatedService leader,
       Effect.FenceNode action,
@@ -84,7 +90,7 @@ final class FencingChecker implements Watcher {
               fencer,
               action,
               target,
-              admitted.containsKey(target.instance()),
+              firstTerms.getOrDefault(target.instance(), Long.MAX_VALUE) <= action.term(),
               machine.isOn(),
               cluster.time().nowMs()));
     }
@@ -152,7 +158,7 @@ final class FencingChecker implements Watcher {
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof MemberMessage.Heartbeat heartbeat && heartbeat.quorate()) {
-      admitted.put(service.instance(), service);
+      admit(service, heartbeat.term(), service.instance());
       checkAdmitted(service, heartbeat.term(), heartbeat.respondedMs().keySet());
     } else if (message instanceof MemberMessage.Heartbeat && !RunQueries.claimsQuorum(service)) {
       inquorateMs.put(service, cluster.time().nowMs());
@@ -181,10 +187,9 @@ final class FencingChecker implements Watcher {
   }
 
   private void checkAdmitted(SimulatedService leader, long term, Set<String> instances) {
-
     if (survived.stream().anyMatch(each -> each.target() == leader)) {
-      return; // With two_node, it cannot learn whom its peer has fenced. It must only not unfence
-      // them.
+      // With two_node, it cannot learn whom its peer has fenced. It must only not unfence them.
+      return;
     }
     for (Fencing fencing : survived) {
       SimulatedService target = fencing.target();
@@ -203,6 +208,11 @@ final class FencingChecker implements Watcher {
                 .formatted(leader.instance(), target.instance(), history));
       }
     }
-    instances.forEach(instance -> admitted.put(instance, leader));
+    instances.forEach(instance -> admit(leader, term, instance));
+  }
+
+  private void admit(SimulatedService leader, long term, String instance) {
+    admitted.put(instance, leader);
+    firstTerms.merge(instance, term, Math::min);
   }
 }

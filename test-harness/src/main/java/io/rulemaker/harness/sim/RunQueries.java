@@ -7,6 +7,8 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
@@ -14,6 +16,7 @@ import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -105,5 +108,15 @@ public final class RunQueries {
   /** Returns whether each member has one vote, so that the quorum depends on no single one. */
   static boolean hasEqualVotes(VirtualCluster cluster) {
     return cluster.quorum().votes().values().stream().allMatch(votes -> votes == 1);
+  }
+
+  /** Returns whether a leader's last decision saw one of the given values of {@code requires}. */
+  static boolean requires(SimulatedService leader, OperationRequest request, String... values) {
+    String id = InstanceIds.stripInstanceNumber(request.resource());
+    return leader.lastInput() != null
+        && leader.lastInput().cib().child("configuration").descendants("primitive").stream()
+            .filter(each -> id.equals(each.id()))
+            .map(each -> NameValueBlocks.get(each, "meta_attributes", "requires"))
+            .anyMatch(Arrays.asList(values)::contains);
   }
 }

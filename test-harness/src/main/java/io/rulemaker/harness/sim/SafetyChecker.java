@@ -1,7 +1,6 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
@@ -204,7 +203,7 @@ class SafetyChecker implements Watcher {
     if (message instanceof Effect.PerformOperation action
         && NEEDS_QUORUM.contains(action.request().task())
         && !isFrozenRecovery(service, action.request())
-        && !requiresNothing(service, action.request())) {
+        && !RunQueries.requires(service, action.request(), "nothing")) {
       needsQuorum(service, action.request().key() + " on " + action.node());
     } else if (message instanceof Effect.FenceNode action
         && action.key().transition() >= 0 // An operator can fence without quorum.
@@ -247,17 +246,6 @@ class SafetyChecker implements Watcher {
     boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
     return (policy(leader).equals("freeze") || (policy(leader).equals("demote") && demotable))
         && activeAtDecision.getOrDefault(leader.node(), Set.of()).contains(primitive(request));
-  }
-
-  /** Returns whether a resource may start without quorum (guarantee 4). */
-  static boolean requiresNothing(SimulatedService leader, OperationRequest request) {
-    return leader.lastInput() != null
-        && leader.lastInput().cib().child("configuration").descendants("primitive").stream()
-            .anyMatch(
-                each ->
-                    primitive(request).equals(each.id())
-                        && "nothing"
-                            .equals(NameValueBlocks.get(each, "meta_attributes", "requires")));
   }
 
   private static String primitive(OperationRequest request) {

@@ -14,6 +14,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.simulator.ActualState;
+import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
@@ -108,11 +109,20 @@ final class ServiceTruth implements Watcher {
   private void recordCloneStart(String node, OperationRequest request) {
     Set<String> nodes = unreleased.computeIfAbsent(name(request), key -> new HashSet<>());
     nodes.add(node);
-    if (nodes.size() > 1 && Integers.parse(request.meta().get("clone_max"), 1) > 1) {
+    if ((nodes.size() > 1 || precedesFencing(request))
+        && Integers.parse(request.meta().get("clone_max"), 1) > 1) {
       overlappingStartsMs
           .computeIfAbsent(name(request), key -> new HashSet<>())
           .add(cluster.time().nowMs());
     }
+  }
+
+  /** Returns whether a start does not wait for a lost node, whose instances are then unknown. */
+  private boolean precedesFencing(OperationRequest start) {
+    SimulatedMachine leader = cluster.leader();
+    return leader != null
+        && RunQueries.requires(leader.service(), start, "quorum", "nothing")
+        && cluster.all().stream().anyMatch(each -> !leader.service().sees(each.name()));
   }
 
   /**

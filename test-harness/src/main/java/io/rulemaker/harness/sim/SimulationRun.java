@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
@@ -81,9 +82,13 @@ public final class SimulationRun {
     }
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
-      if (!options.has(RunOption.REQUIRES)) { // Any other value starts services before unfencing.
-        cluster.actualState().requireStorage();
-      }
+      // A resource with another prerequisite than the default starts before the unfencing.
+      List<String> independent =
+          cib.descendants("primitive").stream()
+              .filter(each -> NameValueBlocks.get(each, "meta_attributes", "requires") != null)
+              .map(Element::id)
+              .toList();
+      cluster.actualState().requireStorage(resource -> !independent.contains(resource));
       cluster.watch(new FencedHosts(cluster, random));
     }
     cluster
