@@ -11,6 +11,9 @@ import io.rulemaker.simulator.SimulatedMachine;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a node is reset by its watchdog before its resources start elsewhere. */
 class WatchdogFencingTest {
@@ -65,16 +68,52 @@ class WatchdogFencingTest {
     start();
     cluster.machine("a").diskWorks(false);
     cluster.machine("b").diskWorks(false);
-    Element cib = cluster.machine("a").state().cib();
-    ConfigurationEdit edit = new ConfigurationEdit(cib);
-    edit.property("maintenance-mode", "true");
-    cluster.machine("a").ask(Command.ChangeConfiguration.of(cib, edit.result(), "", "operator", 0));
-    cluster.run(3_000);
+    setMaintenance(true);
 
     cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.run(15_000);
 
     assertFalse(c.isOn());
+  }
+
+  private void failDiskOfC(boolean hangs) {
+    c.disk().setFailing(!hangs);
+    c.disk().setExtraLatency(hangs ? 3_600_000 : 0);
+  }
+
+  private void setMaintenance(boolean on) {
+    Element cib = cluster.machine("a").state().cib();
+    ConfigurationEdit edit = new ConfigurationEdit(cib);
+    edit.property("maintenance-mode", Boolean.toString(on));
+    cluster.machine("a").ask(Command.ChangeConfiguration.of(cib, edit.result(), "", "operator", 0));
+    cluster.run(3_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, a", "false, c", "true, a", "true, c"})
+  void unwritableMemberIsNotResetInMaintenanceMode(boolean hangs, String isolated) {
+    start();
+    failDiskOfC(hangs);
+    setMaintenance(true);
+
+    cluster.virtual.network().isolate(isolated);
+    cluster.run(90_000);
+
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memberThatBecameUnwritableDuringMaintenanceIsFencedAfterwards(boolean hangs) {
+    start();
+    setMaintenance(true);
+    failDiskOfC(hangs);
+    setMaintenance(false);
+
+    cluster.machine("c").pause(true);
+    cluster.run(90_000);
+
+    assertFailedOverSafely();
   }
 
   private void start() {
@@ -86,7 +125,7 @@ class WatchdogFencingTest {
   private void assertFailedOverSafely() {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertFalse(c.isOn());
-    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()), cluster::describe);
   }
 
   @Test

@@ -58,6 +58,11 @@ public final class Disk {
     return durable;
   }
 
+  /** Returns the newest CIB that this member knows, even if it cannot be persisted. */
+  Element newestCib() {
+    return Objects.requireNonNullElse(omitted, latest).requireCib();
+  }
+
   /** Returns the persisted CIB. */
   public Element cib() {
     return durable.requireCib();

@@ -43,13 +43,12 @@ public final class Watchdogs {
 
   /**
    * Records whether the leader has released this node from its promise to self-fence. Disabling
-   * watchdog fencing in the locally stored CIB is not sufficient, because that CIB may never be
-   * committed.
+   * watchdog fencing in the local CIB is not sufficient, because that CIB may never be committed.
    */
   public void released(boolean byLeader) {
     // While watchdog fencing stays disabled, keep the release from an earlier leader. A new leader
     // cannot release this node until it has committed a CIB.
-    released = byLeader || (released && !isReliedUpon());
+    released = (byLeader || released) && !isReliedUpon();
   }
 
   /** Returns whether others may wait for a reset of this member. */
@@ -73,9 +72,9 @@ public final class Watchdogs {
     return quorum.counter().usesTwoNodeQuorum() || (two && witness.address() == null);
   }
 
-  /** Returns whether the cluster is configured to rely on watchdogs. */
+  /** Returns whether the cluster relies on watchdogs. An unwritable member must know that too. */
   public boolean isReliedUpon() {
-    Element cib = disk.cib();
+    Element cib = disk.newestCib();
     if (cib != cachedCib || cachedSeconds != self.wallMs() / 1000) {
       ClusterProperties options = self.options(cib);
       cachedCib = cib;
