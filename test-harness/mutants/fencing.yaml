@@ -52,7 +52,7 @@
   test: io.rulemaker.membership.FencedIncarnationTest#unfencingThatIsDueDuringAFencingDoesNotUndoIt
   edits:
     - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: '!fencings.targets().contains(target)'
+      find: '!fencings.mayTakeEffect(target)'
       replace: 'true'
 
 - name: fencing-during-unfencing

@@ -298,6 +298,13 @@ public final class FencingCoordinator {
         .toList();
   }
 
+  /** Returns whether a device may still cut a node off, even if that has since been rebooted. */
+  public boolean mayTakeEffect(String node) {
+    return running.stream()
+        .filter(each -> each.target().equals(node) && !each.request().unfences())
+        .anyMatch(each -> !each.targetRestarted || each.isWithinTimeout(self.nowMs()));
+  }
+
   /** Returns the nodes being fenced that may be reset by their watchdogs. */
   public List<String> watchdogTargets() {
     return watchdogWaits().stream().map(PendingFencing::target).toList();

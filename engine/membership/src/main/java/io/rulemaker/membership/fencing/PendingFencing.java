@@ -131,7 +131,11 @@ public final class PendingFencing {
 
   /** Returns whether a client requested this fencing of a known instance within its timeout. */
   boolean isRecentClientRequest(long nowMs) {
-    return client != null && targetInstance != null && nowMs - startedMs < request().timeoutMs();
+    return client != null && targetInstance != null && isWithinTimeout(nowMs);
+  }
+
+  boolean isWithinTimeout(long nowMs) {
+    return nowMs - startedMs < request().timeoutMs();
   }
 
   /** Returns whether a new request would only repeat this fencing, because nothing has changed. */

@@ -113,7 +113,7 @@ final class ActionDispatcher {
   private boolean isReady(Effect effect) {
     if (effect instanceof FenceNode unfencing) {
       String target = unfencing.request().target();
-      return !fencings.targets().contains(target)
+      return !fencings.mayTakeEffect(target)
           && (!term.quorate() || registry.mayRestoreAccess(target));
     }
     PerformOperation action = (PerformOperation) effect;
