@@ -106,10 +106,19 @@ final class ReplayWatcher implements Watcher {
       if (happened.event() instanceof Event.OperationFinished end
           && end.result().status() != ExecutionStatus.CANCELLED) {
         acted(log.add(end));
-      } else if (happened.event() instanceof Event.FencingFinished end) {
+      } else if (happened.event() instanceof Event.FencingFinished end && !isLeftToTarget(end)) {
         acted(log.add(end));
       }
     }
+  }
+
+  /** Returns whether a node only declined an unfencing that the target will perform itself. */
+  private boolean isLeftToTarget(Event.FencingFinished end) {
+    String target = end.request().target();
+    return end.request().unfences()
+        && !end.result().remaining().isEmpty()
+        && cluster.up().contains(target)
+        && cluster.virtual().machine(target).votes();
   }
 
   /**

@@ -54,6 +54,31 @@ class ReplayTest {
   }
 
   @Test
+  void showsAnUnfencingOnlyOnTheNodeThatPerformsIt() throws ScenarioException, IOException {
+    Path file = directory.resolve("s.yaml");
+    Files.writeString(
+        file,
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          primitive disks stonith:fence_scsi meta provides=unfencing
+        steps:
+          - wait: 1s
+        """);
+
+    Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add));
+
+    assertEquals(
+        List.of("unfence n1: OK", "unfence n2: OK"),
+        lines.stream()
+            .filter(line -> line.contains("unfence n"))
+            .map(line -> line.substring(line.indexOf("unfence")))
+            .sorted()
+            .toList());
+  }
+
+  @Test
   void marksARunningMigrationAndOmitsItsReservation() throws ScenarioException {
     Path file = Path.of("running-actions/failover-during-migration.yaml");
     Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add));
