@@ -175,6 +175,7 @@ public final class SimulationRun {
     awaitConvergence("after the faults ended");
     tickets.inspect();
     downtime.inspect();
+    runRace(options.random("race"));
     runDrill(options.random("drill"));
   }
 
@@ -235,6 +236,18 @@ public final class SimulationRun {
     randomFaults.end();
   }
 
+  private void runRace(RandomChoices random) {
+    RaceDrill drill = new RaceDrill(cluster, operator, random);
+    List<RaceDrill.Race> races = drill.possible(options);
+    if (!races.isEmpty() && random.percent(50)) {
+      RaceDrill.Race race = random.pick(races);
+      prepareDrill(race.toString());
+      drill.run(race);
+      intervene();
+      awaitConvergence("after the " + race + " drill");
+    }
+  }
+
   /** Ends about half of the runs with one of the drills that apply to the cluster. */
   private void runDrill(RandomChoices random) {
     int members = cluster.machines().size();
@@ -244,6 +257,11 @@ public final class SimulationRun {
     } else if (random.percent(cluster.witness() != null && members == 2 ? 25 : 4)) {
       prepareDrill("restore");
       new BackupRestoreDrill(cluster, operator, safety, random, this::awaitConvergence).run();
+    } else if (members >= 3 && StorageFencingDrill.appliesTo(options) && random.percent(50)) {
+      prepareDrill("storage fencing");
+      new StorageFencingDrill(cluster, operator, random).run();
+      intervene();
+      awaitConvergence("after the storage fencing drill");
     } else if (members >= 3 && RemedyDrill.appliesTo(options) && random.percent(60)) {
       prepareDrill("remedy");
       remedies.run();
@@ -252,11 +270,6 @@ public final class SimulationRun {
     } else if (members > 1 && random.percent(30)) {
       prepareDrill("degraded");
       new DegradedDrill(cluster, operator, randomFaults, random).run();
-    } else if (members >= 3 && StorageFencingDrill.appliesTo(options)) {
-      prepareDrill("storage fencing");
-      new StorageFencingDrill(cluster, operator, random).run();
-      intervene();
-      awaitConvergence("after the storage fencing drill");
     }
   }
 

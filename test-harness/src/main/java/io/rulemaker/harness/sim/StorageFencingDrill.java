@@ -1,15 +1,17 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
+import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
 
 /**
- * Isolates a member until it is fenced from its storage, and checks that it regains access only
- * after a reboot. Meanwhile, the operator may repair the fence device or restart the member's
+ * Isolates or kills a member until it is fenced from its storage, and checks that it regains access
+ * only after a reboot. Meanwhile, the operator may repair the fence device or restart the member's
  * service. Random faults rarely keep a fenced host running for long enough.
  */
 final class StorageFencingDrill implements Watcher {
@@ -24,6 +26,9 @@ final class StorageFencingDrill implements Watcher {
   private boolean excluded;
 
   private boolean rebooted;
+
+  /** Whether the other members have lost the target. */
+  private boolean lost;
 
   StorageFencingDrill(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
     this.cluster = cluster;
@@ -45,7 +50,12 @@ final class StorageFencingDrill implements Watcher {
     boolean needsRepair = random.percent(50);
     cluster.fencer().setBroken(target.name(), needsRepair);
     HostFault isolation = HostFault.inject(HostFault.Kind.ISOLATED, target, random);
+    boolean crashes = random.percent(50);
+    if (crashes) {
+      target.kill(); // Its resources then keep running, whatever no-quorum-policy is.
+    }
     cluster.pass(2 * cluster.lossDetectionMs() + random.between(1_000, 10_000));
+    lost = true;
     if (needsRepair) {
       repairDevice();
     }
@@ -54,13 +64,14 @@ final class StorageFencingDrill implements Watcher {
     }
     excluded = !hasAccess() && !rebooted;
     cluster.pass(10_000);
-    if (random.percent(50)) {
+    if (crashes || random.percent(50)) {
       target.kill();
       // An instance that inherits no service is new to the cluster, and may be unfenced.
       excluded &= !RunQueries.servicesOn(cluster.actualState(), target.name()).isEmpty();
       target.start();
       cluster.pass(5_000);
     }
+    lost = false;
     isolation.repair();
     cluster.pass(30_000 + 3 * cluster.lossDetectionMs());
   }
@@ -82,6 +93,16 @@ final class StorageFencingDrill implements Watcher {
 
   private boolean hasAccess() {
     return cluster.actualState().canWrite(target.name());
+  }
+
+  @Override
+  public void fencing(SimulatedService fencer, Effect.FenceNode action) {
+    if (lost
+        && fencer.machine() != target
+        && action.request().unfences()
+        && action.request().target().equals(target.name())) {
+      throw new InvariantViolation(fencer.instance() + " unfenced the lost node " + target.name());
+    }
   }
 
   @Override
