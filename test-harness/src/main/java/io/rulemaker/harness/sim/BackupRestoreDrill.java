@@ -23,6 +23,7 @@ record BackupRestoreDrill(
     VirtualCluster cluster,
     SimulatedOperator operator,
     SafetyChecker safety,
+    CommitChecker commits,
     RandomChoices random,
     Consumer<String> converge) {
   private static final long TIMEOUT_MS = 120_000;
@@ -62,6 +63,7 @@ record BackupRestoreDrill(
     operator.acknowledged().retainAll(RunQueries.markers(document.cib()));
     safety.forgetTerms();
     cluster.pass(10_000);
+    commits.forgetAfter(document);
     cluster.all().forEach(cluster::boot);
   }
 

@@ -80,6 +80,11 @@ final class CommitChecker implements Watcher {
     this.membership = new MembershipChecker(cluster);
   }
 
+  /** Forgets what followed a backup, because restored members can use those versions again. */
+  void forgetAfter(MemberDocument backup) {
+    versions.tailMap(ConfigurationVersion.of(backup), false).clear();
+  }
+
   @Override
   public void wanted(String node, MemberOutput output) {
     if (output instanceof MemberOutput.Store store && cluster.machine(node).votes()) {

@@ -178,6 +178,10 @@ final class RunOptions {
             apply(option, tree, resource);
           }
         });
+    if (ignoresQuorum()) {
+      // A real cluster has no managed resources before its first commit, which sets this property.
+      SmallClusters.set(cib, "cluster-infrastructure", "rulemaker");
+    }
     if (fencesStorage()) {
       Element device =
           tree.findResource("fencing").set("type", "fence_" + get(RunOption.FENCE_DEVICE));

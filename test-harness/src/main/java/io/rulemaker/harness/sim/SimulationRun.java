@@ -30,6 +30,7 @@ public final class SimulationRun {
   private final Element cib;
   private final VirtualCluster cluster;
   private final SafetyChecker safety;
+  private final CommitChecker commits;
   private final DowntimeChecker downtime;
   private final SimulatedOperator operator;
   private final RandomFaults randomFaults;
@@ -52,6 +53,7 @@ public final class SimulationRun {
         new VirtualCluster(
             options.quorum(), policies, cib, START_MS, options.random("cluster"), trace);
     this.safety = SafetyChecker.watch(cluster, options.guaranteesExclusion());
+    this.commits = new CommitChecker(cluster);
     this.operator = new SimulatedOperator(cluster, options.random("operator"));
     ServiceTruth truth = new ServiceTruth(cluster);
     this.randomFaults = new RandomFaults(cluster, operator, truth, options.random("faults"));
@@ -101,7 +103,6 @@ public final class SimulationRun {
   }
 
   private void startCheckers(ServiceTruth truth) {
-    CommitChecker commits = new CommitChecker(cluster);
     operator.checkAcknowledgements(commits::checkAcknowledged);
     List.of(
             truth,
@@ -256,7 +257,8 @@ public final class SimulationRun {
       disturbBrokers(random);
     } else if (random.percent(cluster.witness() != null && members == 2 ? 25 : 4)) {
       prepareDrill("restore");
-      new BackupRestoreDrill(cluster, operator, safety, random, this::awaitConvergence).run();
+      new BackupRestoreDrill(cluster, operator, safety, commits, random, this::awaitConvergence)
+          .run();
     } else if (members >= 3 && StorageFencingDrill.appliesTo(options) && random.percent(50)) {
       prepareDrill("storage fencing");
       new StorageFencingDrill(cluster, operator, random).run();
