@@ -70,7 +70,7 @@ final class RaceDrill {
     return races;
   }
 
-  /** Runs a race, and ends its faults. Nodes may still be down afterwards. */
+  /** Runs a race, and ends its faults. Nodes may be down afterwards. */
   void run(Race race) {
     SimulatedMachine leader = cluster.leader();
     SimulatedMachine other =
@@ -81,6 +81,7 @@ final class RaceDrill {
       case QUORUM_GAP -> interruptQuorum(leader, other);
       case UNFENCING -> fenceAndUnfence(leader, other);
     }
+    cluster.pass(10_000); // No operator should force a recovery before the members have met.
   }
 
   private void delayActionsOf(SimulatedMachine leader) {
