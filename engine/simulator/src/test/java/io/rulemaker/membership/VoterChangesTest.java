@@ -2,14 +2,18 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter.Settings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests lowering and restoring the expected votes (L-33). */
 class VoterChangesTest {
@@ -58,6 +62,29 @@ class VoterChangesTest {
     cluster.machine("b").powerOff();
     cluster.run(WINDOW_MS + 2_000);
     assertFalse(isQuorate(cluster, "a"), "one of two is no majority");
+  }
+
+  /** Two voters would need the failed disk for every commit, beginning with that change. */
+  @ParameterizedTest
+  @CsvSource({"a, true", "b, true", "a, false", "b, false"})
+  void voterChangeThatNeedsAFailedDiskBlocksNoOtherChange(String unwritable, boolean known) {
+    ScriptedCluster cluster = cluster(/* breaker= */ false, /* downscale= */ false, "a", "b", "c");
+    cluster.machine(unwritable).diskWorks(false);
+    if (known) {
+      cluster.setProperty("cluster-delay", "30s");
+    }
+    cluster.machine("c").powerOff();
+    cluster.run(2 * WINDOW_MS);
+    cluster.machine("c").start();
+    cluster.run(2 * WINDOW_MS);
+
+    Element same = cluster.machine("a").state().cib().child("configuration");
+    long request =
+        cluster.machine("a").ask(new Command.ChangeConfiguration(null, same, "", "test"));
+    cluster.run(WINDOW_MS);
+
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").reply(request));
+    assertFalse(isChangingVoters(cluster.machine("c")));
   }
 
   @Test

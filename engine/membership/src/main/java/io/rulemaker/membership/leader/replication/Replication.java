@@ -280,6 +280,13 @@ public final class Replication {
     next();
   }
 
+  /** Returns whether the followers whose disks work form a quorum of the given voters. */
+  boolean canCommit(Voters voters) {
+    List<String> writable = new ArrayList<>(term.followers().names());
+    writable.removeAll(progress.failing());
+    return quorum.counter().enough(term.votesOf(writable), voters);
+  }
+
   /**
    * Reverts a voter change that the current followers cannot commit, by writing the previous voters
    * again. Such a change would block all other changes, and all actions for new followers.
@@ -290,7 +297,8 @@ public final class Replication {
     if (inProgress != null
         && inProgress.voters != null
         && term.quorate()
-        && !writeQuorum.isPossible(inProgress.cib())) {
+        && !canCommit(quorum.votersOf(inProgress.cib()))
+        && canCommit(quorum.voters())) {
       ConfigurationChange instead =
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();

@@ -116,7 +116,7 @@ public final class VoterChanges {
     }
     Voters changed = voters.beginChangeTo(wanted);
     // Skip a change that the connected members cannot commit, because it would block all others.
-    return quorum.counter().enough(term.votesOf(present), changed) ? changed : null;
+    return replication.canCommit(changed) ? changed : null;
   }
 
   /**

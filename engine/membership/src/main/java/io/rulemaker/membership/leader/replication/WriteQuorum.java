@@ -65,11 +65,6 @@ record WriteQuorum(
     return quorum.isQuorum(votes) && quorum.counter().enough(votes, after);
   }
 
-  /** Returns whether the followers form a quorum of the voters defined in a CIB. */
-  boolean isPossible(Element cib) {
-    return quorum.counter().enough(term.votesOf(term.followers().names()), quorum.votersOf(cib));
-  }
-
   /** Returns whether a change can be committed although some followers cannot persist it. */
   boolean isPossibleWithout(Set<String> failing, boolean mayOmitDisks) {
     List<String> writable =
