@@ -109,6 +109,28 @@
       find: 'released ? Mode.OFF : Mode.ENDING'
       replace: 'Mode.OFF'
 
+- name: uncommitted-loss-detection-used
+  safeguard: >-
+    Until its first commit, a new leader uses no longer a loss detection time than any recorded
+    promise.
+  section: watchdog-fencing
+  witness: true
+  test: io.rulemaker.membership.UncommittedLossDetectionTest#newLeaderDoesNotAnnounceTheChange
+  edits:
+    - class: io.rulemaker.membership.NodeRecords
+      find: '.reduce(maxMs, Math::min)'
+      replace: '.reduce(maxMs, (configured, promised) -> configured)'
+
+- name: deadline-extended-without-standing
+  safeguard: A longer loss detection time does not postpone the reset of a member without standing.
+  section: watchdog-fencing
+  witness: true
+  test: io.rulemaker.membership.UncommittedLossDetectionTest#changeDuringAWatchdogWaitDoesNotPostponeTheReset
+  edits:
+    - class: io.rulemaker.membership.core.Lease
+      find: 'timeout.ms() < promised.ms() ? timeout : promised'
+      replace: 'timeout'
+
 - name: watchdog-wait-omits-second-countdown
   safeguard: The watchdog wait includes the countdown that closing the device restarts.
   section: watchdog-timing

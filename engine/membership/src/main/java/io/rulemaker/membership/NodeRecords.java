@@ -104,6 +104,15 @@ public record NodeRecords(Map<String, NodeRecord> all) {
     return all.getOrDefault(node, NodeRecord.NONE);
   }
 
+  /** Returns the shortest loss detection time of all watchdog promises, or the given one, in ms. */
+  public long shortestLossDetectionMs(long maxMs) {
+    return all.values().stream()
+        .map(NodeRecord::watchdog)
+        .filter(Objects::nonNull)
+        .mapToLong(WatchdogPromise::lossDetectionMs)
+        .reduce(maxMs, Math::min);
+  }
+
   /** Returns the sorted names of the nodes in a state. */
   public Set<String> names(State state) {
     Set<String> names = new TreeSet<>(all.keySet());

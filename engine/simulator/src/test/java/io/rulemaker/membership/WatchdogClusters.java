@@ -20,6 +20,11 @@ final class WatchdogClusters {
     return new ScriptedCluster(cib(home, properties), "a", "b", "c");
   }
 
+  /** Like {@link #three}, but with the members a to e. */
+  static ScriptedCluster five(String home, String... properties) {
+    return new ScriptedCluster(cib(home, properties), "a", "b", "c", "d", "e");
+  }
+
   /** Returns a cluster of members a and b and a witness, with the tutorial's 2 s watchdogs. */
   static ScriptedCluster twoWithWitness(String home) {
     // With freeze, an isolated member keeps db, so only its watchdog prevents a split brain.

@@ -10,7 +10,7 @@ import io.rulemaker.scheduler.config.LossDetection;
  * @param aloneMs how long ago the validity of the last heartbeat of such a leader ended, in ms. On
  *     a slow link, heartbeats can arrive after that time and still postpone the reset.
  * @param activating whether this node has accepted an activation that has no result yet
- * @param timeout the loss detection time that this node uses
+ * @param timeout the loss detection time from which the grace period derives
  */
 public record SelfFencing(
     Mode mode, Standing standing, long aloneMs, boolean activating, LossDetection timeout) {

@@ -12,6 +12,7 @@ public final class Lease {
   private final Outbox out;
   private LossDetection current;
   private LossDetection previous;
+  private LossDetection promised;
   private long changedMs = Long.MIN_VALUE / 2;
 
   /** Creates a lease with the loss detection time that applies until this node has a leader. */
@@ -19,6 +20,20 @@ public final class Lease {
     this.out = out;
     this.current = initial;
     this.previous = initial;
+    this.promised = initial;
+  }
+
+  /**
+   * Returns the time from which the watchdog's grace period derives. It grows only with {@link
+   * #confirm}, because a watchdog wait may have begun when this node last lost its standing.
+   */
+  public LossDetection promised() {
+    return promised;
+  }
+
+  /** Records that this node has standing under the current loss detection time. */
+  public void confirm() {
+    promised = current;
   }
 
   public LossDetection timeout() {
@@ -33,6 +48,7 @@ public final class Lease {
       previous = current;
       current = timeout;
       changedMs = nowMs;
+      promised = timeout.ms() < promised.ms() ? timeout : promised;
       out.add(new MemberOutput.SetLossDetection(timeout));
     }
   }

@@ -103,7 +103,10 @@ public record Leadership(
         .forEach((node, state) -> counter.setAllMembersSeen(node, state.vote().allMembersSeen()));
     member().quorum().adopt(document);
     LocalNode self = member().self();
-    self.lease().use(self.lossDetection(document.requireCib()), self.nowMs());
+    // A longer time may never be committed, and the next leader would then not wait for it.
+    Element cib = document.requireCib();
+    long timeoutMs = NodeRecords.of(cib).shortestLossDetectionMs(self.lossDetection(cib).ms());
+    self.lease().use(new LossDetection(timeoutMs), self.nowMs());
   }
 
   /** Returns the initial membership event and the events that no leader has processed. */
@@ -163,7 +166,7 @@ public record Leadership(
   }
 
   /**
-   * Switches to the configured loss detection time. The controller must receive the new
+   * Switches to the committed loss detection time. The controller must receive the new
    * configuration first, because it derives watchdog wait times from the loss detection time.
    */
   private void applyLossDetection() {
@@ -173,6 +176,7 @@ public record Leadership(
       self.lease().use(timeout, self.nowMs());
       member().out().timer(Timers.HEARTBEAT, 0);
     }
+    self.lease().confirm();
   }
 
   /** Handles the inputs that concern the controller and its decisions; ignores all others. */

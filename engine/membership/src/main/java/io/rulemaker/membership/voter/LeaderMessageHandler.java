@@ -92,6 +92,9 @@ final class LeaderMessageHandler {
       @Nullable Follower previous, String leader, MemberMessage.Heartbeat heartbeat) {
     self.lease().use(heartbeat.lossDetection(), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
+    if (heartbeat.quorate() && !fenced) {
+      self.lease().confirm();
+    }
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
 
     long untilMs = abandonAtMs(previous, heartbeat);

@@ -202,7 +202,7 @@ public final class Member implements Participant {
         standing(nowMs),
         countedOnUntilMs == Long.MIN_VALUE ? Long.MAX_VALUE : Math.max(0, nowMs - countedOnUntilMs),
         member.localActions().holdings().isActivating(),
-        lossDetection());
+        self.lease().promised());
   }
 
   private Standing standing(long nowMs) {

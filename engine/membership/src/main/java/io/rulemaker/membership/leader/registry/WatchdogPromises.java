@@ -62,9 +62,14 @@ public final class WatchdogPromises {
 
   /** Returns how long to wait for a node's watchdog, in ms; 0 if it is not relied on. */
   public long waitMs(String node) {
+    WatchdogPromise promise = promiseOf(node);
+    // The previous leader may have announced a longer time that this one does not use yet.
+    long configuredMs = self.lossDetection(committed.cib()).ms();
     return control
         .controller()
-        .watchdogMs(promiseOf(node), quorum.voters().areWitnessAnd(self.name(), node));
+        .watchdogMs(
+            promise == null ? null : promise.extendedToLossDetection(configuredMs),
+            quorum.voters().areWitnessAnd(self.name(), node));
   }
 
   private @Nullable WatchdogPromise promiseOf(String node) {
