@@ -13,6 +13,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.OperationHistory;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,6 +52,9 @@ final class ServiceTracker {
   private boolean quorate = true;
   private boolean fencingEnabled = true;
 
+  /** Whether a member can be fenced from its storage, and still have quorum by itself. */
+  private boolean fencedUnknowingly;
+
   /** Why a node is not connected. */
   enum Cause {
     /** The node is unreachable. */
@@ -71,8 +75,22 @@ final class ServiceTracker {
     executors.add(node);
   }
 
-  void setFencingEnabled(boolean enabled) {
-    fencingEnabled = enabled;
+  void configure(Cluster cluster) {
+    cluster.nodes.stream().filter(node -> node.remote).forEach(node -> addExecutor(node.name));
+    fencingEnabled = cluster.options().fencingEnabled;
+    fencedUnknowingly =
+        fencingEnabled
+            && cluster.unfencingInUse()
+            && cluster.nodes.stream().filter(node -> !node.remote).count() == 2
+            && !cluster.options().texts.containsKey("witness");
+  }
+
+  /** Returns whether a lost member may have fenced the leader, and may be running any service. */
+  private boolean hasRival() {
+    return fencedUnknowingly
+        && absences.entrySet().stream()
+            .anyMatch(
+                it -> it.getValue().cause() == Cause.LOST && !executors.contains(it.getKey()));
   }
 
   /**
@@ -169,7 +187,11 @@ final class ServiceTracker {
 
   /** Records that a node is not connected. It was last heard from at {@code contactMs}. */
   void absent(String node, Cause cause, long contactMs, long atMs) {
+    boolean hadRival = hasRival();
     absences.put(node, new Absence(cause, contactMs, atMs));
+    if (hasRival() && !hadRival) {
+      states.unobservedSince(contactMs);
+    }
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
     if (cause == Cause.LOST) {
       firstLostMs.putIfAbsent(node, contactMs);
@@ -339,6 +361,7 @@ final class ServiceTracker {
   private void detectOutage(String service, long atMs) {
     // Without quorum, another partition may be running any service.
     if (quorate
+        && !hasRival()
         && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
         && unreported.stream().allMatch(this::isAssumedDown)) {
       states.down(service, atMs);

@@ -207,8 +207,7 @@ public final class TimelineBuilder {
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
-    cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
-    services.setFencingEnabled(cluster.options().fencingEnabled);
+    services.configure(cluster);
     states.require(atMs, ServiceLocations.wanted(cluster), ServiceLocations.enabled(cluster));
   }
 

@@ -1,9 +1,13 @@
 package io.rulemaker.analysis.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.report.Incident.Interruption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what is reported when a node is lost, shuts down or has no quorum. */
 class NodeOutageTest extends TimelineScript {
@@ -199,5 +203,23 @@ class NodeOutageTest extends TimelineScript {
     advanceTo(90_000);
 
     assertEquals(List.of(), incidents());
+  }
+
+  /** Only with two members can the lost one have fenced the leader, and recovered the service. */
+  @ParameterizedTest
+  @CsvSource({"s1 s2, false", "s1 s2 s3, true"})
+  void outageIsUnknownWhileALostPeerMayHaveFencedTheLeader(String members, boolean known) {
+    useStorageFencing(members.split(" "));
+    webRunsOn("s2");
+    operation(10_000, "monitor", "web", "s2", 7, 0);
+    operation(11_000, "stop", "web", "s2", 0, 100);
+    loss(20_000, "s1");
+    advanceTo(60_000);
+    assertEquals(known, outages().stream().anyMatch(Interruption::ongoing));
+
+    fence(70_000, "s1");
+    advanceTo(80_000);
+
+    assertTrue(outages().stream().anyMatch(Interruption::ongoing));
   }
 }

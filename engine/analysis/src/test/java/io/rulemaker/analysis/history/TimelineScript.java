@@ -22,6 +22,7 @@ import io.rulemaker.scheduler.model.Holder.Contact;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Feeds a timeline with cluster events. All time parameters are in ms since {@link #BEGIN_MS}. */
 abstract class TimelineScript {
@@ -230,6 +231,20 @@ abstract class TimelineScript {
   void disableFencing() {
     fencingEnabled = false;
     configured(0, "");
+  }
+
+  /** Configures the given members, and a device that fences them from their storage. */
+  void useStorageFencing(String... members) {
+    Element configuration = parse(configuration(""), "configuration");
+    Stream.of(members).forEach(n -> configuration.child("nodes").add("node", n).set("uname", n));
+    configuration
+        .child("resources")
+        .add("primitive", "disks")
+        .set("class", "stonith")
+        .set("type", "fence_scsi")
+        .add("meta_attributes", "disks-meta")
+        .addPair("disks-provides", "provides", "unfencing");
+    builder.take(BEGIN_MS, new Event.ConfigurationChanged(configuration, "a change", "test"));
   }
 
   /** Reports a configuration in which web has the given meta attributes. */
