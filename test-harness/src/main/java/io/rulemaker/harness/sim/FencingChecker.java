@@ -7,6 +7,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Incarnation;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -34,9 +35,6 @@ final class FencingChecker implements Watcher {
   /** The last leader with quorum that has admitted each instance. */
   private final Map<String, SimulatedService> admitted = new HashMap<>();
 
-  /** The first term in which each instance was admitted. */
-  private final Map<String, Long> firstTerms = new HashMap<>();
-
   /** The newest instance of each node when it was last fenced. */
   private final Map<String, SimulatedService> lastFenced = new HashMap<>();
 
@@ -58,7 +56,7 @@ final class FencingChecker implements Watcher {
 
   /**
    * A fencing. {@code wasAdmitted} is false for an instance that its leader cannot know: one that
-   * had only just started, or that only a later leader has admitted.
+   * had only just started, or that only its two_node peer has admitted without a commit.
    */
   private record Fencing(
       SimulatedService leader,
@@ -90,10 +88,16 @@ final class FencingChecker implements Watcher {
               fencer,
               action,
               target,
-              firstTerms.getOrDefault(target.instance(), Long.MAX_VALUE) <= action.term(),
+              admitted.get(target.instance()) == fencer || isRecorded(target, fencer),
               machine.isOn(),
               cluster.time().nowMs()));
     }
+  }
+
+  private static boolean isRecorded(SimulatedService target, SimulatedService leader) {
+    String recorded =
+        NodeRecords.of(leader.machine().disk().durable().cib()).get(target.node()).instance();
+    return recorded != null && Incarnation.of(recorded).equals(Incarnation.of(target.instance()));
   }
 
   @Override
@@ -158,7 +162,7 @@ final class FencingChecker implements Watcher {
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof MemberMessage.Heartbeat heartbeat && heartbeat.quorate()) {
-      admit(service, heartbeat.term(), service.instance());
+      admitted.put(service.instance(), service);
       checkAdmitted(service, heartbeat.term(), heartbeat.respondedMs().keySet());
     } else if (message instanceof MemberMessage.Heartbeat && !RunQueries.claimsQuorum(service)) {
       inquorateMs.put(service, cluster.time().nowMs());
@@ -208,11 +212,6 @@ final class FencingChecker implements Watcher {
                 .formatted(leader.instance(), target.instance(), history));
       }
     }
-    instances.forEach(instance -> admit(leader, term, instance));
-  }
-
-  private void admit(SimulatedService leader, long term, String instance) {
-    admitted.put(instance, leader);
-    firstTerms.merge(instance, term, Math::min);
+    instances.forEach(instance -> admitted.put(instance, leader));
   }
 }
