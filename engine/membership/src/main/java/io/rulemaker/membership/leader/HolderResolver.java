@@ -355,9 +355,15 @@ final class HolderResolver {
         });
   }
 
-  /** The agent is unknown if only an executor has reported a migration to the node. */
+  /**
+   * The agent is unknown if only an executor has reported a migration to the node. Without quorum,
+   * no fencing of its source will end a migration, so one probe must show whether it has arrived.
+   */
   private boolean canProbe(Holder holder, Hold hold) {
-    return guard.isHeld(holder) && hold.agent() != null && !dispatcher.mayStillArrive(holder);
+    return guard.isHeld(holder)
+        && hold.agent() != null
+        && (!dispatcher.mayStillArrive(holder)
+            || !(term.quorate() || hasHistory(holder.node(), hold.resource())));
   }
 
   /** A node remembers the parameters of everything that it holds. */
