@@ -245,7 +245,9 @@ public final class IncidentFinder {
       parts.add(new Part(rest.before(gap.toMs(), Incident.FOUND_DOWN), false));
       rest = rest.after(gap.toMs());
     }
-    parts.add(new Part(rest, true));
+    if (parts.isEmpty() || rest.durationMs() > 0 || rest.ongoing()) {
+      parts.add(new Part(rest, true));
+    }
     return parts;
   }
 

@@ -334,7 +334,9 @@ public final class TimelineBuilder {
     } else {
       return;
     }
-    services.operation(request, seen, beganMs, endedMs);
+    if (result.status() != ExecutionStatus.INVALID) { // The node rejected it, and called no agent.
+      services.operation(request, seen, beganMs, endedMs);
+    }
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
       String text =

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which operation results show that a service was down. */
 class ResourceOutageTest extends TimelineScript {
@@ -219,5 +220,17 @@ class ResourceOutageTest extends TimelineScript {
 
     operation(13_000, "stop", "web", "s2", 0, 100);
     assertEquals(web("s1", "", 11_000, 11_000, 13_000), outages());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "stop"})
+  void actionThatTheNodeRejectsInterruptsNothing(String task) {
+    webRunsOn("s1");
+
+    report(10_000, task, "web", "s1", Map.of(), OperationResult.missed());
+    advanceTo(60_000);
+
+    assertEquals(List.of(), outages());
+    assertEquals(List.of(), unknown());
   }
 }
