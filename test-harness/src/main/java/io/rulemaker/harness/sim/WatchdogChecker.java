@@ -48,6 +48,8 @@ final class WatchdogChecker implements Watcher {
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.WatchdogArmed armed) {
       timeoutsMs.put(node, armed.timeoutMs());
+    } else if (input instanceof MemberInput.ResourcesInherited && runningOn(node).isEmpty()) {
+      deadlinesMs.remove(node); // A new service that has nothing to protect disarms the device.
     } else if (isVote(input) && deadlinesMs.containsKey(node)) {
       extend(node, cluster.machine(node).service().lossDetection());
     } else if (input instanceof MemberInput.Stored && deadlinesMs.containsKey(node)) {
