@@ -10,6 +10,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.NodeRecord;
+import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.RandomChoices;
@@ -87,6 +89,10 @@ final class DegradedDrill {
       case WITNESS_DOWN -> Optional.ofNullable(cluster.witness()).ifPresent(SimulatedWitness::stop);
     }
     awaitServices(fault.toString());
+    // A policy can postpone the fencing, and a maintenance would delete the watchdog promise.
+    for (int seconds = 0; seconds < 300 && awaitsWatchdogFencing(); seconds++) {
+      cluster.pass(1_000);
+    }
     for (Step step : Step.values()) {
       if (random.percent(step == Step.EVACUATION ? 30 : 65) && hasQuorum()) {
         faults.record(step.toString());
@@ -99,6 +105,11 @@ final class DegradedDrill {
         awaitServices(fault + " and " + step);
       }
     }
+  }
+
+  private boolean awaitsWatchdogFencing() {
+    NodeRecord known = NodeRecords.of(healthy.get(0).disk().durable().cib()).get(faulty.name());
+    return !faulty.isOn() && hasQuorum() && known.mayRun() && known.watchdog() != null;
   }
 
   private void maintain() {

@@ -95,9 +95,8 @@ final class FencingChecker implements Watcher {
   }
 
   private static boolean isRecorded(SimulatedService target, SimulatedService leader) {
-    String recorded =
-        NodeRecords.of(leader.machine().disk().durable().cib()).get(target.node()).instance();
-    return recorded != null && Incarnation.of(recorded).equals(Incarnation.of(target.instance()));
+    NodeRecords records = NodeRecords.of(leader.machine().disk().durable().cib());
+    return target.instance().equals(records.get(target.node()).instance());
   }
 
   @Override

@@ -250,7 +250,9 @@ final class MembershipChanger {
             boolean mayRepeat = command instanceof Command.RemoveMember && !unanswered.isEmpty();
             // With two_node, a member that is fenced from the storage can have an outdated list.
             boolean mayBeStale =
-                reply instanceof Reply.Refused && !cluster.actualState().canWrite(asked.name());
+                reply instanceof Reply.Refused
+                    && cluster.quorum().twoNode()
+                    && !cluster.actualState().canWrite(asked.name());
             if (isDone(command, reply) && !mayRepeat && !mayBeStale && pending.remove(what)) {
               changes++;
               then.run();

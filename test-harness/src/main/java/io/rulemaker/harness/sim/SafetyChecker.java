@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.CibQueries;
@@ -200,7 +201,11 @@ class SafetyChecker implements Watcher {
    */
   @Override
   public void sent(SimulatedService service, Message message) {
-    if (message instanceof Effect.PerformOperation action
+    MemberDocument stored = service.machine().disk().durable();
+    if (message instanceof MemberMessage.Hello && stored != null) {
+      // Guarantee 1 does not cover a term that an unwritable member has had only in memory.
+      newestTerm.computeIfPresent(service.node(), (any, term) -> Math.min(term, stored.promised()));
+    } else if (message instanceof Effect.PerformOperation action
         && NEEDS_QUORUM.contains(action.request().task())
         && !isFrozenRecovery(service, action.request())
         && !RunQueries.requires(service, action.request(), "nothing")) {
