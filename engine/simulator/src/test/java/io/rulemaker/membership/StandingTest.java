@@ -63,6 +63,30 @@ class StandingTest {
     assertEquals(1, cluster.nodesOf("db").size());
   }
 
+  /** A fencing target has no standing, so each start would be rejected, probed and repeated. */
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "c"})
+  void leaderDefersActivationsOfNodeThatAnOperatorIsFencing(String target) {
+    ScriptedCluster cluster = WatchdogClusters.three(target);
+    cluster.startAll();
+    cluster.settle();
+    cluster.setProperty("loss-detection", "7s");
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged(target, "standby", "on")));
+    cluster.settle();
+    leader.ask(new Command.FenceNow(target, "reboot"));
+    cluster.run(2_000);
+    cluster.performed.clear();
+
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged(target, "standby", null)));
+    cluster.run(4_000);
+
+    assertEquals(
+        List.of(), cluster.performed.stream().filter(it -> it.node().equals(target)).toList());
+    cluster.run(60_000);
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
   /** Returns a member that has received its first heartbeat at the given time. */
   private static Member follower(Map<String, Long> respondedMs, long arrivalMs) {
     QuorumCounter.Settings quorum = QuorumCounter.Settings.majorityOf(Set.copyOf(NODES));

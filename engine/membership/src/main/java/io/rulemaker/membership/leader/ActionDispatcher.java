@@ -119,7 +119,13 @@ final class ActionDispatcher {
     PerformOperation action = (PerformOperation) effect;
     return (view.isMember(action.node()) || term.followers().isIntroduced(action.node()))
         && !reservations.isPending(action.request())
+        && !awaitsFencing(action)
         && (!term.quorate() || isListed(action));
+  }
+
+  /** Returns whether an action needs the standing that a pending fencing has taken away. */
+  private boolean awaitsFencing(PerformOperation action) {
+    return action.request().activates() && fencings.watchdogTargets().contains(action.node());
   }
 
   /** Returns whether a quorum has stored everything that the next leader must know of an action. */
@@ -320,6 +326,7 @@ final class ActionDispatcher {
         isListed(action)
             ? "it has not registered, or its migration target is silent; check their services"
             : "a quorum has not stored the configuration; check the disks of the members";
+    reason = awaitsFencing(action) ? "it is being fenced" : reason;
     control.note("cannot dispatch actions to " + action.node() + ": " + reason);
     return action.finished(OperationResult.expired());
   }
