@@ -10,10 +10,14 @@ import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.simulator.ActualState.Service;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +66,49 @@ class ExecutorNodeTest {
     assertTrue(cluster.machine("b").state().term() > 1_000_000, cluster.describe());
     cluster.settle();
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+  }
+
+  /** Any member may treat the report of a higher term as a registration in that term. */
+  @Test
+  void reportsOnlyTheTermOnItsDiskToOutdatedLeader() {
+    QuorumCounter.Settings quorum = QuorumCounter.Settings.majorityOf(Set.of("a", "b"));
+    var executor = new ExecutorNode(new MemberSettings("x", "demo", quorum, 1_000, "x-1"), 0, null);
+    executor.step(new MemberInput.ViewChanged(new ClusterView(1, List.of("a", "b", "x"))), 0);
+    executor.step(heartbeat("a", 64), 0);
+    executor.step(new MemberInput.StoreFailed(1, "read-only file system"), 0);
+    executor.step(heartbeat("b", 129), 60_000);
+    assertEquals(List.of(), registeredTerms(executor.step(heartbeat("a", 64), 60_000)));
+
+    executor.step(new MemberInput.Stored(2), 60_000);
+    assertEquals(List.of(129L, 129L), registeredTerms(executor.step(heartbeat("a", 64), 120_000)));
+  }
+
+  private static MemberInput heartbeat(String leader, long term) {
+    return new MemberInput.MessageReceived(
+        leader,
+        new MemberMessage.Heartbeat(
+            term,
+            0,
+            List.of(leader),
+            /* quorate= */ true,
+            /* allMembersSeen= */ true,
+            ConfigurationVersion.OLDEST,
+            0,
+            List.of(),
+            1_000,
+            /* watchdogsReleased= */ false,
+            Map.of()));
+  }
+
+  private static List<Long> registeredTerms(List<MemberOutput> outputs) {
+    List<Long> terms = new ArrayList<>();
+    for (MemberOutput output : outputs) {
+      if (output instanceof MemberOutput.Send send
+          && send.message() instanceof MemberMessage.RegisterExecutor registration) {
+        terms.add(registration.term());
+      }
+    }
+    return terms;
   }
 
   /** Without a recall, a lost stop would time out, and the healthy executor would be fenced. */

@@ -228,7 +228,7 @@ public final class ExecutorNode implements Participant {
   private void handleMessage(String sender, Message message) {
     if (!members.has(sender)) {
       if (message instanceof MemberMessage.Heartbeat) {
-        requestMemberList();
+        registerWithAllMembers(); // The members have changed, and respond with the newest list.
       }
       return; // Ignore messages from other executors.
     }
@@ -305,19 +305,12 @@ public final class ExecutorNode implements Participant {
     }
   }
 
-  /**
-   * Requests the newest member list, because the leader is not in this node's list. Membership may
-   * have changed while this node was disconnected.
-   */
-  private void requestMemberList() {
-    sendToMembers(registration(disk.durable().promised()));
-  }
-
   private void sendToLeader(Message message) {
     out.send(requireNonNull(leader), message);
   }
 
-  private void sendToMembers(MemberMessage.RegisterExecutor registration) {
+  private void registerWithAllMembers() {
+    MemberMessage.RegisterExecutor registration = registration();
     view.stream().filter(members::has).forEach(member -> out.send(member, registration));
   }
 
@@ -332,10 +325,12 @@ public final class ExecutorNode implements Participant {
       minorityLeaders.add(sender);
     }
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
-      if (heartbeat.quorate() && nowMs - lastHeartbeatMs > isolationTimeoutMs()) {
+      if (heartbeat.quorate()
+          && heartbeat.term() < disk.durable().promised()
+          && nowMs - lastHeartbeatMs > isolationTimeoutMs()) {
         // This node has already accepted a higher term than the sender's, but has no leader in that
         // term. Report it to all members, so that the next election has a higher term.
-        sendToMembers(registration(disk.promised()));
+        registerWithAllMembers();
       }
       return;
     }
@@ -412,12 +407,13 @@ public final class ExecutorNode implements Participant {
         disk.promised(),
         disk.durable().promised());
     registrationDueMs = nowMs + lease.timeout().leaseMs() / 2;
-    sendToLeader(registration(disk.promised()));
+    sendToLeader(registration());
   }
 
-  private MemberMessage.RegisterExecutor registration(long term) {
+  /** Returns a registration. It counts as a vote, so it always names the term on the disk. */
+  private MemberMessage.RegisterExecutor registration() {
     return new MemberMessage.RegisterExecutor(
-        term,
+        disk.durable().promised(),
         instance,
         leaving,
         reports.acknowledged(),
@@ -459,7 +455,7 @@ public final class ExecutorNode implements Participant {
     PerformOperation action = dispatch.action();
     if (action.term() < disk.durable().promised() && minorityLeaders.contains(sender)) {
       // The higher term tells the sender that this node follows another leader.
-      out.send(sender, registration(disk.durable().promised()));
+      out.send(sender, registration());
     } else if (acceptsLeaderTerm(action.term())
         && action.request().node().equals(settings.node())
         && !departing) {
