@@ -49,13 +49,13 @@ public record OperationHistory(Element xml) {
   }
 
   /**
-   * Returns false for a fence device, and if the last operation found or left the resource stopped,
-   * or has failed to activate it.
+   * Returns false for a fence device, for an empty history, and if the last operation other than a
+   * notification found or left the resource stopped, or has failed to activate it.
    */
   public boolean mayRunService() {
     return !"stonith".equals(agent().agentClass())
         && entries().stream()
-            .filter(entry -> !entry.isRecurring())
+            .filter(entry -> !entry.isRecurring() && entry.task() != Task.NOTIFY)
             .max(HistoryEntry.CHRONOLOGICAL)
             .map(
                 last ->
@@ -63,7 +63,7 @@ public record OperationHistory(Element xml) {
                         && !last.isMaskedProbe()
                         && !last.isFailedActivation()
                         && last.exitCode() != ExitCode.NOT_RUNNING)
-            .orElse(true);
+            .orElse(!entries().isEmpty());
   }
 
   public OperationHistory copy() {
