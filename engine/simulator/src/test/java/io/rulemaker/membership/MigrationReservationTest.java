@@ -174,6 +174,37 @@ class MigrationReservationTest extends MutualExclusionSteps {
     return resources + "\nop_defaults timeout=120s\nlocation home db 100: " + node + "\n";
   }
 
+  @Test
+  void targetWithoutQuorumStopsInstanceThatArrivedFromLostSource() {
+    beginMigration(OLD + NO_PROBES, "c");
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a"), List.of("b", "c", "x"));
+    cluster.run(10_000);
+    submit(new Event.HistoryCleared("db", null, false));
+    cluster.machine("b").powerOff();
+    arriveAndLoseSource("c");
+
+    assertRunsOn();
+  }
+
+  /** The result of {@code migrate_to} will arrive, and a probe could find the instance twice. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void targetWithoutQuorumIsNotProbedDuringMigrationFromConnectedSource(boolean refresh) {
+    members = List.of("a", "b", "c", "d", "e");
+    beginMigration(OLD + NO_PROBES + "\nproperty no-quorum-policy=freeze", "b");
+    cluster.fencingWorks(false);
+    calls.clear();
+    List.of("c", "d", "e").forEach(node -> cluster.machine(node).powerOff());
+    cluster.run(10_000);
+    if (refresh) {
+      submit(new Event.HistoryCleared("db", null, false));
+    }
+    cluster.run(10_000);
+
+    assertEquals(List.of(), calls);
+  }
+
   private void beginMigration(String resources, String target) {
     start(on("a", resources));
     cluster.virtual.watch(

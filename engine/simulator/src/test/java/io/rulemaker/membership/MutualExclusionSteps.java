@@ -38,6 +38,7 @@ abstract class MutualExclusionSteps {
       """;
 
   ScriptedCluster cluster;
+  List<String> members = List.of("a", "b", "c");
 
   static Element parse(String text) {
     try {
@@ -59,7 +60,7 @@ abstract class MutualExclusionSteps {
   void start(String text) {
     Element cib = parse(text);
     cib.getOrCreateChild("status");
-    cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
+    cluster = new ScriptedCluster(CibWriter.write(cib), members.toArray(String[]::new));
     cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
