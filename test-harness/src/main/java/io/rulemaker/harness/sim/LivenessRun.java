@@ -69,8 +69,9 @@ public final class LivenessRun {
     this.cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
     addSlowResource();
+    // As 'cluster setup' does. With wait_for_all, a survivor that is reset would wait for its peer.
     QuorumCounter.Settings votes =
-        new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
+        new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, false, false, null);
     this.cluster =
         new VirtualCluster(
             votes, PolicySet.builtIn(), cib, SimulationRun.START_MS, random.split(), trace);
