@@ -64,6 +64,32 @@ class VoterChangesTest {
     assertFalse(isQuorate(cluster, "a"), "one of two is no majority");
   }
 
+  /** The writable members are no quorum, but every quorum of the unchanged voters includes one. */
+  @ParameterizedTest
+  @CsvSource({"a b c, 2, a", "a b c d, 1, a b", "a b c d, 1, b d"})
+  void voterChangeIsRevertedWithoutTheFailedDisks(String names, int votesOfA, String unwritable) {
+    Map<String, Integer> votes = new LinkedHashMap<>();
+    List.of(names.split(" ")).forEach(name -> votes.put(name, name.equals("a") ? votesOfA : 1));
+    Settings settings = new Settings(votes, false, false, false, null, WINDOW_MS, false);
+    ScriptedCluster cluster = new ScriptedCluster(settings, ScriptedCluster.cib(false));
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("c").powerOff();
+    cluster.run(WINDOW_MS / 2);
+    List.of(unwritable.split(" ")).forEach(name -> cluster.machine(name).diskWorks(false));
+    cluster.run(2 * WINDOW_MS);
+    cluster.machine("c").start();
+    cluster.run(2 * WINDOW_MS);
+
+    Element same = cluster.machine("a").state().cib().child("configuration");
+    long request =
+        cluster.machine("a").ask(new Command.ChangeConfiguration(null, same, "", "test"));
+    cluster.run(WINDOW_MS);
+
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").reply(request));
+    assertFalse(isChangingVoters(cluster.machine("c")));
+  }
+
   /** Two voters would need the failed disk for every commit, beginning with that change. */
   @ParameterizedTest
   @CsvSource({"a, true", "b, true", "a, false", "b, false"})

@@ -108,9 +108,12 @@ public final class Replication {
         && !writeQuorum.isPossibleWithout(progress.failing(), mayOmitDisks(inProgress));
   }
 
-  /** A member counts votes by the CIB on its disk, so a change of that count omits no disk. */
+  /**
+   * A member counts votes by the CIB on its disk, so a change of that count omits no disk. A member
+   * that keeps a reverted first step only needs more votes than the others.
+   */
   private boolean mayOmitDisks(ConfigurationChange change) {
-    return change.voters == null
+    return (change.voters == null || (change.insteadOf != null && change.voters.before() == null))
         && change.members == null
         && quorum.isIgnoredBy(change.cib()) == quorum.isIgnoredBy(committed.cib());
   }
@@ -298,7 +301,7 @@ public final class Replication {
         && inProgress.voters != null
         && term.quorate()
         && !canCommit(quorum.votersOf(inProgress.cib()))
-        && canCommit(quorum.voters())) {
+        && writeQuorum.isPossibleWithout(progress.failing(), /* mayOmitDisks= */ true)) {
       ConfigurationChange instead =
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();
