@@ -193,6 +193,8 @@ class WireFormatTest {
         new MemberMessage.SnapshotProbe(129, 2),
         new MemberMessage.SnapshotProbeResponse(129, 2),
         new MemberMessage.Dispatch(new Effect.PerformOperation(KEY, 4, "web1", REQUEST), "web1#3"),
+        new MemberMessage.RecallFencing(
+            new Effect.FenceNode(KEY, 4, new FencingRequest("web2", "off", 60_000, 0, 0))),
         new WitnessMessage.WitnessVoteRequest(
             "web1",
             129,

@@ -420,6 +420,13 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
+  /** Asks a fencer to report a fencing as failed, unless it has received that request before. */
+  record RecallFencing(Effect.FenceNode action) implements MemberMessage {
+    public RecallFencing {
+      Require.present(action, "action");
+    }
+  }
+
   /** Forwards a client's command to the leader. */
   record ForwardRequest(long id, Command command) implements MemberMessage {
     public ForwardRequest {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.MemberInput.MessageReceived;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests recovery from lost messages, since the bus does not guarantee delivery. */
 class MissedMessagesTest {
@@ -199,6 +202,42 @@ class MissedMessagesTest {
     cluster.run(13_000);
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
     assertEquals(List.of(), cluster.fenced);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void endsFencingWhoseRequestWasLost(boolean byOperator) {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.virtual.network().delivery().losesAll(Effect.FenceNode.class);
+    cluster.fencingWorks(false); // The leader passes the request on.
+    if (byOperator) {
+      cluster.machine("a").ask(new Command.FenceNow("c", "off"));
+    } else {
+      cluster.machine("c").powerOff();
+    }
+    cluster.run(2_000);
+    assertEquals(List.of("pending"), fencingOutcomes(cluster));
+    cluster.virtual.network().delivery().delivers(Effect.FenceNode.class);
+    cluster.fencingWorks(true);
+
+    cluster.run(10_000);
+
+    assertEquals(
+        byOperator ? List.of("failed") : List.of("failed", "done"), fencingOutcomes(cluster));
+  }
+
+  @Test
+  void doesNotRecallRunningFencing() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.fencingMs = 25_000;
+    cluster.machine("a").ask(new Command.FenceNow("a", "off")); // Another member performs it.
+    cluster.run(24_000);
+    assertEquals(List.of("pending"), fencingOutcomes(cluster));
+    assertEquals(1, cluster.fenced.size());
+  }
+
+  private static List<String> fencingOutcomes(ScriptedCluster cluster) {
+    return cluster.machine("a").state().fencings().stream().map(Reply.Fencing::outcome).toList();
   }
 
   @Test

@@ -34,6 +34,11 @@ public record FencingResult(
     this(outcome, reason, device, List.of());
   }
 
+  /** Returns the result of a request that never reached its fencer. */
+  public static FencingResult lost() {
+    return new FencingResult(Outcome.FAILED, "the request did not reach the fencer", null);
+  }
+
   /** The outcome of fencing, which determines what is known about the target. */
   public enum Outcome {
     /** The action succeeded. After {@code off} or {@code reboot}, the target runs no resources. */

@@ -41,6 +41,11 @@ public final class LocalActions {
     return received.isNew(action);
   }
 
+  /** Returns whether a fencing is new. Each is either performed or recalled, and only once. */
+  public boolean receive(FenceNode action) {
+    return received.isNew(action);
+  }
+
   /**
    * Passes an action to the resource agents, unless it is a duplicate. Returns false if the {@link
    * ActivationRule} forbids it.
@@ -74,7 +79,7 @@ public final class LocalActions {
    * CIB if {@code proposed} is null. Ignores a duplicate.
    */
   public void fence(FenceNode action, @Nullable Element proposed) {
-    if (received.isNew(action)) {
+    if (receive(action)) {
       fencings.put(action.key(), view.recordedInstanceOf(action.request().target()));
       out.add(new MemberOutput.Fence(action, proposed));
     }

@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.RecallFencing;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.Disk;
@@ -76,7 +77,6 @@ public final class FencingCoordinator {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing = add(action, origin, targetInstance, client);
-    blockersOf(fencing).forEach(this::resend);
     if (blockersOf(fencing).isEmpty()) {
       dispatchToNext(fencing, fencers);
     }
@@ -90,12 +90,16 @@ public final class FencingCoordinator {
         .toList();
   }
 
-  /** Repeats the request to a remote fencer, because the first message may have been lost. */
-  private void resend(PendingFencing fencing) {
-    if (fencing.fencer == null) {
-      blockersOf(fencing).forEach(this::resend);
-    } else if (!fencing.fencer.equals(self.name())) {
-      out.send(fencing.fencer, fencing.dispatched());
+  /** Recalls the requests that a remote fencer has not answered for the given time, in ms. */
+  public void recallLost(long afterMs) {
+    for (PendingFencing fencing : running) {
+      String fencer = fencing.fencer;
+      if (fencer != null
+          && !fencer.equals(self.name())
+          && self.nowMs() - fencing.sentMs > afterMs) {
+        fencing.sentMs = self.nowMs();
+        out.send(fencer, new RecallFencing(fencing.dispatched()));
+      }
     }
   }
 
@@ -121,7 +125,6 @@ public final class FencingCoordinator {
       if (earlier.covers(action.request(), targetInstance)
           && (earlier.isRecentClientRequest(self.nowMs())
               || earlier.isRepeatedBy(action.request(), disk.cib()))) {
-        resend(earlier);
         earlier.awaited = action;
         return true;
       }
@@ -210,6 +213,7 @@ public final class FencingCoordinator {
         target);
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
+    fencing.sentMs = self.nowMs();
     fencing.sent = unfences ? fencing.request().limitedTo(fencing.remaining) : fencing.request();
     FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {

@@ -34,6 +34,9 @@ public final class PendingFencing {
   /** The node that performs the fencing; null while it waits for an unfencing. */
   @Nullable String fencer;
 
+  /** When the request was last sent to that node or recalled from it, in ms. */
+  long sentMs;
+
   @Nullable FencingResult worst;
   boolean noRetry;
 

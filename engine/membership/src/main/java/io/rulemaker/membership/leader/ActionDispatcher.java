@@ -208,6 +208,7 @@ final class ActionDispatcher {
 
   /** Asks the followers to reject the unanswered actions that they have never received. */
   void recallLost() {
+    fencings.recallLost(RECALL_MS);
     sentMs
         .keySet()
         .removeIf(

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Invariant;
@@ -9,6 +10,7 @@ import io.rulemaker.membership.MemberMessage.CheckPolicies;
 import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
 import io.rulemaker.membership.MemberMessage.Dispatch;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
+import io.rulemaker.membership.MemberMessage.RecallFencing;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
@@ -206,6 +208,10 @@ final class LeaderMessageHandler {
       perform(dispatch);
     } else if (message instanceof Effect.FenceNode action && action.term() == term) {
       localActions.fence(action, null);
+    } else if (message instanceof RecallFencing recall && recall.action().term() == term) {
+      if (localActions.receive(recall.action())) {
+        localReports.add(recall.action().finished(FencingResult.lost()), null, self.nowMs());
+      }
     } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
       if (!departing) {
         departing = true;
