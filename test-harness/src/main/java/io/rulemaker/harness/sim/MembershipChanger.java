@@ -29,6 +29,7 @@ final class MembershipChanger {
   /** The time after which an unanswered request counts as lost by the network. */
   private static final long REQUEST_TIMEOUT_MS = 100_000;
 
+  private static final long LONGEST_MESSAGE_DELAY_MS = 20_000;
   private static final int MAX_MEMBERS = 6;
 
   private final VirtualCluster cluster;
@@ -38,7 +39,12 @@ final class MembershipChanger {
   /** The requests that have not been answered, and may still take effect. */
   private final List<Request> unanswered = new ArrayList<>();
 
-  private record Request(SimulatedService service, long sentMs) {}
+  private record Request(SimulatedService service, long sentMs) {
+    /** A service that has exited may have forwarded the request, and that message may be late. */
+    boolean isLost(long nowMs) {
+      return nowMs - sentMs > (service.alive() ? REQUEST_TIMEOUT_MS : LONGEST_MESSAGE_DELAY_MS);
+    }
+  }
 
   /** The powered-off machine that is being replaced, or null if there is none. */
   private SimulatedMachine broken;
@@ -244,8 +250,7 @@ final class MembershipChanger {
           reply -> {
             cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
             unanswered.remove(request);
-            long oldestMs = cluster.time().nowMs() - REQUEST_TIMEOUT_MS;
-            unanswered.removeIf(each -> !each.service().alive() || each.sentMs() < oldestMs);
+            unanswered.removeIf(each -> each.isLost(cluster.time().nowMs()));
             // A delayed removal would also remove a member that has been added again.
             boolean mayRepeat = command instanceof Command.RemoveMember && !unanswered.isEmpty();
             // With two_node, a member that is fenced from the storage can have an outdated list.
