@@ -39,12 +39,15 @@ final class UnmanagedResources {
     if (clone == null) {
       return resource == null || !resource.id().equals(instance);
     }
-    if (resource.id().equals(instance)
-        && "true".equals(NameValueBlocks.get(clone, "meta_attributes", "globally-unique"))) {
-      return true; // ST-22: the instances of a unique clone have numbers.
+    int max =
+        Integers.parse(
+            NameValueBlocks.get(clone, "meta_attributes", "clone-max"), Integer.MAX_VALUE);
+    if ("true".equals(NameValueBlocks.get(clone, "meta_attributes", "globally-unique"))) {
+      // ST-22: the instances of a unique clone have the numbers below clone-max.
+      return resource.id().equals(instance)
+          || Integer.parseInt(instance.substring(resource.id().length() + 1)) >= max;
     }
-    String max = NameValueBlocks.get(clone, "meta_attributes", "clone-max");
-    return activeOn.size() > Integers.parse(max, Integer.MAX_VALUE);
+    return activeOn.size() > max;
   }
 
   /** With fencing enabled but no way to fence, all resources are unmanaged. */

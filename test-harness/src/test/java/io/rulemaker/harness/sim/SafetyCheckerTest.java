@@ -178,6 +178,20 @@ class SafetyCheckerTest {
   }
 
   @Test
+  void instanceOfUniqueCloneIsAnOrphanFromCloneMaxOn() throws CibException {
+    String clone =
+        "property stop-orphan-resources=false\nprimitive db Dummy\nclone c db meta globally-unique=true";
+    MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
+    startInstance("db:2", "n1");
+
+    decideShutdownOfN1(clone + " clone-max=2");
+    assertDoesNotThrow(() -> safety.left("n1", leave));
+
+    decideShutdownOfN1(clone + " clone-max=3");
+    assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
+  }
+
+  @Test
   void maintenanceOfLostHolderKeepsResourceUnmanagedUntilItIsFenced() throws CibException {
     String n2InMaintenance = "node 2: n2 attributes maintenance=true\nprimitive db Dummy";
     MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
