@@ -112,6 +112,9 @@ final class DowntimeChecker {
 
   private void take(Reply.Recorded page) {
     position = page;
+    if (cluster.quorum().twoNode() && hasRival(page.leader())) {
+      segmentsMs.add(cluster.time().nowMs()); // It does not learn what the other leader starts.
+    }
     builder.setFailureDetectionMs(service.lossDetection().ms());
     for (Recording line : page.lines()) {
       builder.take(line);
@@ -128,6 +131,14 @@ final class DowntimeChecker {
     } else if (!page.lines().isEmpty()) {
       poll();
     }
+  }
+
+  /** Returns whether a leader is fenced from the storage, and another member leads as well. */
+  private boolean hasRival(String leader) {
+    return !cluster.actualState().canWrite(leader)
+        && cluster.machines().stream()
+            .anyMatch(
+                each -> !each.name().equals(leader) && each.serves() && each.service().leads());
   }
 
   private void recordQuorum(long atMs, Event event) {
