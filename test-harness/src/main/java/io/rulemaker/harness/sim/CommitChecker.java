@@ -50,10 +50,13 @@ final class CommitChecker implements Watcher {
   private final Map<List<Object>, MemberDocument> writes = new HashMap<>();
 
   /**
-   * The services that have led a quorum or followed a leader, and have neither left nor been
-   * fenced.
+   * The services that have led a quorum or followed in one of the {@link #attestingTerms}, and have
+   * neither left nor been fenced.
    */
   private final Set<SimulatedService> active = new HashSet<>();
+
+  /** The terms whose followers may have stopped waiting for all members. */
+  private final Set<Long> attestingTerms = new HashSet<>();
 
   /** The instance that the committed record named when each activation was dispatched. */
   private final Map<Effect.PerformOperation, String> recordedInstances = new HashMap<>();
@@ -207,8 +210,13 @@ final class CommitChecker implements Watcher {
 
   @Override
   public void sent(SimulatedService service, Message message) {
+    if (message instanceof MemberMessage.Heartbeat heartbeat
+        && (heartbeat.quorate() || heartbeat.allMembersSeen())) {
+      attestingTerms.add(heartbeat.term());
+    }
     if (((message instanceof MemberMessage.Heartbeat heartbeat && heartbeat.quorate())
-            || message instanceof MemberMessage.HeartbeatResponse)
+            || (message instanceof MemberMessage.HeartbeatResponse response
+                && attestingTerms.contains(response.term())))
         && cluster.actualState().canWrite(service.node())) {
       active.add(service);
     } else if (message instanceof MemberMessage.Readmit readmit
