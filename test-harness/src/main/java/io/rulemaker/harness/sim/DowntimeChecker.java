@@ -133,9 +133,9 @@ final class DowntimeChecker {
     }
   }
 
-  /** Returns whether a leader is fenced from the storage, and another member leads as well. */
+  /** Returns whether another member leads too, and need not fence this one, or already has. */
   private boolean hasRival(String leader) {
-    return !cluster.actualState().canWrite(leader)
+    return (!fencing || !cluster.actualState().canWrite(leader))
         && cluster.machines().stream()
             .anyMatch(
                 each -> !each.name().equals(leader) && each.serves() && each.service().leads());
