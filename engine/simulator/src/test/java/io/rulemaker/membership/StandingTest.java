@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how long a heartbeat lets a follower feed its watchdog. */
@@ -65,13 +67,20 @@ class StandingTest {
 
   /** A fencing target has no standing, so each start would be rejected, probed and repeated. */
   @ParameterizedTest
-  @ValueSource(strings = {"b", "c"})
-  void leaderDefersActivationsOfNodeThatAnOperatorIsFencing(String target) {
+  @CsvSource({"b, false", "c, false", "c, true"})
+  void leaderDefersActivationsOfNodeThatAnOperatorIsFencing(String target, boolean migrates) {
     ScriptedCluster cluster = WatchdogClusters.three(target);
     cluster.startAll();
     cluster.settle();
     cluster.setProperty("loss-detection", "7s");
     ScriptedCluster.Machine leader = cluster.machine("a");
+    Element configuration = leader.state().cib().child("configuration").copy();
+    configuration
+        .descendants("primitive")
+        .get(0)
+        .add("meta_attributes", "meta")
+        .addPair("meta-migrate", "allow-migrate", Boolean.toString(migrates));
+    leader.answer(new Command.ChangeConfiguration(null, configuration, "", "test"));
     leader.ask(new Command.SubmitEvent(new Event.AttributeChanged(target, "standby", "on")));
     cluster.settle();
     leader.ask(new Command.FenceNow(target, "reboot"));
@@ -82,7 +91,11 @@ class StandingTest {
     cluster.run(4_000);
 
     assertEquals(
-        List.of(), cluster.performed.stream().filter(it -> it.node().equals(target)).toList());
+        List.of(),
+        cluster.performed.stream()
+            .filter(it -> it.node().equals(target) || it.request().probes())
+            .toList());
+    assertEquals(migrates ? 1 : 0, cluster.nodesOf("db").size());
     cluster.run(60_000);
     assertEquals(1, cluster.nodesOf("db").size());
   }

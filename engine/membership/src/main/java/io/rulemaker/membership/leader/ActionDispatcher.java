@@ -39,7 +39,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -125,15 +124,20 @@ final class ActionDispatcher {
 
   /** Returns whether an action needs the standing that a pending fencing has taken away. */
   private boolean awaitsFencing(PerformOperation action) {
-    return action.request().activates() && fencings.watchdogTargets().contains(action.node());
+    return action.request().activates()
+        && nodesOf(action).stream().anyMatch(fencings.watchdogTargets()::contains);
+  }
+
+  /** Returns the node of an action, and the target if it is a live migration. */
+  private static List<String> nodesOf(PerformOperation action) {
+    String target = action.request().migrationTarget();
+    return target == null ? List.of(action.node()) : List.of(action.node(), target);
   }
 
   /** Returns whether a quorum has stored everything that the next leader must know of an action. */
   private boolean isListed(PerformOperation action) {
     OperationRequest request = action.request();
-    List<String> nodes =
-        List.of(
-            action.node(), Objects.requireNonNullElse(request.migrationTarget(), action.node()));
+    List<String> nodes = nodesOf(action);
     boolean recorded =
         !control.fences()
             || (nodes.stream().allMatch(registry::isRecorded)
@@ -327,7 +331,7 @@ final class ActionDispatcher {
         isListed(action)
             ? "it has not registered, or its migration target is silent; check their services"
             : "a quorum has not stored the configuration; check the disks of the members";
-    reason = awaitsFencing(action) ? "it is being fenced" : reason;
+    reason = awaitsFencing(action) ? "it, or its migration target, is being fenced" : reason;
     control.note("cannot dispatch actions to " + action.node() + ": " + reason);
     return action.finished(OperationResult.expired());
   }
