@@ -99,7 +99,7 @@ public record Dependencies(
     var route = primitive.seen.migrationRoute();
     if (!route.isEmpty()
         && route.get(0).isOnlineAndClean()
-        && primitive.seen.activeOn.size() == 2) {
+        && Set.copyOf(route).equals(Set.copyOf(primitive.seen.activeOn))) {
       migrationSteps.add(
           new RunningAction(Task.MIGRATE_FROM, id, route.get(1).name, route.get(0).name, false));
     }

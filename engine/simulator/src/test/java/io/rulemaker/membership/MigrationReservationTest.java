@@ -205,6 +205,27 @@ class MigrationReservationTest extends MutualExclusionSteps {
     assertEquals(List.of(), calls);
   }
 
+  /**
+   * The history still shows an unfinished migration, but its source has nothing left to migrate.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "c"})
+  void migrationIsNotCompletedAfterRecoveryOnThirdNode(String preferred) {
+    String resources = OLD + "\nproperty stonith-enabled=false no-quorum-policy=freeze";
+    beginMigration(resources, "c");
+    cluster.partition(List.of("c"), List.of("a", "b", "x"));
+    configure(on("b", resources));
+    cluster.run(90_000);
+    assertRunsOn("b");
+
+    cluster.heal();
+    configure(on(preferred, resources));
+    cluster.run(60_000);
+
+    assertRunsOn(preferred);
+    assertEquals(Set.of(), reportedHolders());
+  }
+
   private void beginMigration(String resources, String target) {
     start(on("a", resources));
     cluster.virtual.watch(
