@@ -191,7 +191,11 @@ final class CommitChecker implements Watcher {
 
   private boolean isCommitted(Copies copies) {
     Predicate<String> hasStored = copies.storedBy()::contains;
-    return (new QuorumOracle(cluster, hasStored).hasJointQuorum(copies.cib())
+    QuorumOracle stored = new QuorumOracle(cluster, hasStored);
+    // Until a change of the voters is complete, every quorum needs one of the previous two.
+    return (stored.hasJointQuorum(copies.cib())
+            || (stored.isLeavingTwoNode(copies.cib())
+                && stored.hasQuorumOfPreviousVoters(copies.cib()))
             || !new QuorumOracle(cluster, hasStored.or(copies.onDisk()::contains).negate())
                 .hasJointQuorum(copies.cib()))
         && copies.rivals().stream()

@@ -95,6 +95,11 @@ record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
     return hasTwoNodeOption(cib) && voterSets(cib).stream().anyMatch(QuorumOracle::isPair);
   }
 
+  /** Returns whether the voters are changing, and each of the previous two was a quorum. */
+  boolean isLeavingTwoNode(Element cib) {
+    return hasTwoNodeOption(cib) && voterSets(cib).stream().skip(1).anyMatch(QuorumOracle::isPair);
+  }
+
   private static boolean isPair(Set<String> voters) {
     return voters.size() == 2 && voters.stream().noneMatch(name -> name.startsWith(WITNESS));
   }
