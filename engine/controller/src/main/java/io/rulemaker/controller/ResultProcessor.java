@@ -248,9 +248,12 @@ final class ResultProcessor {
   }
 
   private void recordFencing(GraphAction action, Step step) {
-    if ("on".equals(action.meta().get("stonith_action"))) {
+    if (unfences(action)) {
       String node = action.node();
       if (cib.isMember(node)) { // Any other node is unfenced when it joins.
+        if (cib.hasUnfencingFailed(node)) {
+          controller.requestDecision(Trigger.routine(node + " was unfenced"));
+        }
         cib.markUnfenced(node, step.nowSeconds());
         cib.setAttribute(node, "#digests-all", action.meta().get("digests_all"));
         cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
@@ -266,6 +269,10 @@ final class ResultProcessor {
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
   }
 
+  private static boolean unfences(GraphAction fencing) {
+    return "on".equals(fencing.meta().get("stonith_action"));
+  }
+
   private void fencingFailed(InFlight running, FencingResult result, Step step) {
     GraphAction action = running.action();
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
@@ -273,6 +280,13 @@ final class ResultProcessor {
         result.outcome() == FencingResult.Outcome.FAILED || result.canceledByRejoin();
     String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
     String text = "fencing of " + action.node() + ended + result.reason();
+    if (unfences(action)
+        && result.outcome() != FencingResult.Outcome.HELD
+        && cib.isMember(action.node())
+        && !cib.hasUnfencingFailed(action.node())) {
+      cib.markUnfencingFailed(action.node());
+      controller.requestDecision(Trigger.urgent(text));
+    }
     if (retryable && attempts < controller.settings().maxFencingAttempts()) {
       running.run().fail(action.id());
       controller.requestDecision(Trigger.urgent(text));

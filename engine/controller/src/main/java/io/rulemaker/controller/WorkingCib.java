@@ -17,6 +17,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.request.Unfencing;
 import io.rulemaker.scheduler.status.AttributeAges;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  private static final String UNFENCED = "#node-unfenced";
+  private static final String UNFENCED = Unfencing.ATTRIBUTE;
   private static final String UNVERIFIED = "unverified";
 
   private record SavedHistory(String node, OperationHistory history) {}
@@ -207,6 +208,15 @@ final class WorkingCib {
 
   void markUnfenced(String node, long nowSeconds) {
     setAttribute(node, UNFENCED, isQuorate() ? Long.toString(nowSeconds) : UNVERIFIED);
+  }
+
+  /** Records that a node could not be unfenced, so that resources are placed on other nodes. */
+  void markUnfencingFailed(String node) {
+    setAttribute(node, UNFENCED, Unfencing.FAILED);
+  }
+
+  boolean hasUnfencingFailed(String node) {
+    return Unfencing.FAILED.equals(nodeState(node).attribute(UNFENCED));
   }
 
   /** Records that a node may have lost its storage, without restarting its resources. */

@@ -10,6 +10,8 @@ import io.rulemaker.simulator.AgentFault;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests unfencing with an agent whose {@code on} action must run on the target. */
 class UnfencingTest {
@@ -65,6 +67,38 @@ class UnfencingTest {
     Reply reply = cluster.machine("a").answer(new Command.FenceNow("c", "on"));
     String why = assertInstanceOf(Reply.Refused.class, reply).toString();
     assertTrue(why.contains("must run on 'c' itself"), why);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resourceRunsElsewhereUntilItsPreferredNodeCanBeUnfenced(boolean rebooted) {
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.virtual.actualState().requireStorage("db"::equals);
+    if (rebooted) {
+      cluster.machine("c").powerOff();
+      cluster.run(20_000);
+      cluster.virtual.fencer().setBroken("c", true);
+      cluster.machine("c").start();
+    } else {
+      cluster.virtual.fencer().setBroken("c", true);
+      cluster.virtual.actualState().revokeStorage("c");
+    }
+    cluster.run(30_000);
+    String host = cluster.nodesOf("db").stream().findFirst().orElse("no node");
+    assertTrue(Set.of("a", "b").contains(host), host);
+
+    submit(new Event.AttributeChanged(host, "standby", "on"));
+    assertEquals(Set.of(host.equals("a") ? "b" : "a"), cluster.nodesOf("db"));
+
+    cluster.virtual.fencer().setBroken("c", false);
+    submit(new Event.HistoryCleared(null, null, true));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
+  private void submit(Event event) {
+    cluster.machine("a").answer(new Command.SubmitEvent(event));
+    cluster.run(30_000);
   }
 
   @Test

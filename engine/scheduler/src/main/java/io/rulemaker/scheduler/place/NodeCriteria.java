@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
+import io.rulemaker.scheduler.request.Unfencing;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,11 @@ public final class NodeCriteria {
     apply(cluster, cluster.placeConclusions, applier);
     applyCustom(cluster, cluster.userConclusions, applier);
     cluster.resources.forEach(resource -> restrictExclusive(cluster, resource));
+    for (Node node : Unfencing.retryFailed(cluster)) {
+      cluster.primitives().stream()
+          .filter(each -> Unfencing.excludes(cluster, each, node))
+          .forEach(each -> NodeScores.ban(cluster, each, node, "failed-unfencing"));
+    }
     HolderBans.apply(cluster);
   }
 

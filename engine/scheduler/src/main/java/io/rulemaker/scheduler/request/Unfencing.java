@@ -6,10 +6,40 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import java.util.List;
 
 /** Creates unfencing operations and orders resource actions relative to them (F-26 to F-30). */
 public final class Unfencing {
+  /** The node attribute that holds the time of the last unfencing (F-27). */
+  public static final String ATTRIBUTE = "#node-unfenced";
+
+  /** The value of {@link #ATTRIBUTE} after an unfencing has failed (F-28a). */
+  public static final String FAILED = "failed";
+
   private Unfencing() {}
+
+  /** Returns whether a failed unfencing keeps a resource and its probe off a node (F-28a). */
+  public static boolean excludes(Cluster cluster, Primitive resource, Node node) {
+    return isInUse(cluster)
+        && hasFailed(node)
+        && (resource.config.needsUnfencing() || resource.config.fenceDevice());
+  }
+
+  /** Returns the nodes whose last unfencing has failed, and requires another attempt (F-28a). */
+  public static List<Node> retryFailed(Cluster cluster) {
+    List<Node> failed =
+        cluster.nodes.stream().filter(node -> isInUse(cluster) && hasFailed(node)).toList();
+    failed.forEach(node -> require(cluster, node, "the last unfencing failed"));
+    return failed;
+  }
+
+  private static boolean isInUse(Cluster cluster) {
+    return cluster.unfencingInUse() && cluster.options().fencingEnabled;
+  }
+
+  private static boolean hasFailed(Node node) {
+    return FAILED.equals(node.attributes.get(ATTRIBUTE));
+  }
 
   /**
    * Adds an optional unfencing operation, with its orderings, for each allowed node of a primitive
@@ -87,12 +117,9 @@ public final class Unfencing {
     return node.isOnlineAndClean() && !node.shuttingDown();
   }
 
-  /**
-   * Returns whether the {@code #node-unfenced} attribute shows that the node has been unfenced
-   * (F-27).
-   */
+  /** Returns whether the node has been unfenced (F-27). */
   private static boolean isUnfenced(Node node) {
-    return !node.attributes.getOrDefault("#node-unfenced", "0").equals("0");
+    return !node.attributes.getOrDefault(ATTRIBUTE, "0").equals("0") && !hasFailed(node);
   }
 
   private static Action operation(Cluster cluster, Node node, boolean optional, String reason) {
