@@ -59,7 +59,8 @@ public record LeaderContext(
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
     publisher.publishStopsFrom(registry::uncommittedStops);
-    WatchdogPromises promises = new WatchdogPromises(member, term, committed, control, registry);
+    WatchdogPromises promises =
+        new WatchdogPromises(member, term, committed, control, registry, fencings);
     return new LeaderContext(
         member, start, committed, fencings, term, policies, publisher, control, registry, promises);
   }

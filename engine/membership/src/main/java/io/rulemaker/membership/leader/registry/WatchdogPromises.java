@@ -10,6 +10,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Watchdogs;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
@@ -35,6 +36,7 @@ public final class WatchdogPromises {
   private final CommittedCib committed;
   private final LeaderController control;
   private final NodeRegistry registry;
+  private final FencingCoordinator fencings;
 
   /** The members whose missing watchdog promise has already been reported to the operator. */
   private final Map<String, Long> missingSinceMs = new HashMap<>();
@@ -49,7 +51,8 @@ public final class WatchdogPromises {
       Term term,
       CommittedCib committed,
       LeaderController control,
-      NodeRegistry registry) {
+      NodeRegistry registry,
+      FencingCoordinator fencings) {
     this.self = member.self();
     this.out = member.out();
     this.quorum = member.quorum();
@@ -58,6 +61,7 @@ public final class WatchdogPromises {
     this.committed = committed;
     this.control = control;
     this.registry = registry;
+    this.fencings = fencings;
   }
 
   /** Returns how long to wait for a node's watchdog, in ms; 0 if it is not relied on. */
@@ -128,7 +132,7 @@ public final class WatchdogPromises {
             && quorum.members().names().stream()
                 .flatMap(committed::recordsOf)
                 .allMatch(stored -> stored.watchdog() == null);
-    watchdog.released(released);
+    watchdog.released(released && !fencings.targets().contains(self.name()));
     term.heartbeats().releaseWatchdogs(released);
   }
 
