@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
@@ -98,6 +99,37 @@ class StandingTest {
     assertEquals(migrates ? 1 : 0, cluster.nodesOf("db").size());
     cluster.run(60_000);
     assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, a", "a, b", "c, c", "c, b"})
+  void maintenanceDoesNotReleaseTheWatchdogOfFencingTarget(String target, String home) {
+    ScriptedCluster cluster = WatchdogClusters.three(home);
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("b").ask(new Command.FenceNow(target, "reboot"));
+    cluster.run(500);
+    cluster.setProperty("maintenance-mode", "true");
+    cluster.run(20_000);
+
+    assertFalse(cluster.virtual.machine(target).isOn());
+  }
+
+  @Test
+  void fencingHistorySurvivesTheReturnOfIsolatedTarget() {
+    ScriptedCluster cluster = WatchdogClusters.three("b");
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("b").ask(new Command.FenceNow("c", "reboot"));
+    cluster.run(10);
+    cluster.partition(List.of("c"), List.of("a", "b"));
+    cluster.run(60_000);
+    cluster.heal();
+    cluster.run(60_000);
+
+    assertEquals(
+        List.of("done"),
+        cluster.machine("b").state().fencings().stream().map(Reply.Fencing::outcome).toList());
   }
 
   /** Returns a member that has received its first heartbeat at the given time. */

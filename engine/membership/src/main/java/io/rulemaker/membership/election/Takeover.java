@@ -15,6 +15,7 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -273,10 +274,18 @@ public final class Takeover {
         null,
         List.of(),
         newest.notes(),
-        newest.fencings(),
+        fencings(),
         false,
         newest.findings(),
         events);
+  }
+
+  /** Returns the completed fencings. The newest status may be that of a node that was isolated. */
+  private List<Reply.Fencing> fencings() {
+    return Stream.concat(newestQuorate.fencings().stream(), newest.fencings().stream())
+        .filter(fencing -> !fencing.outcome().equals("pending"))
+        .distinct()
+        .toList();
   }
 
   /** Returns the initial CIB for the leader's controller. */

@@ -43,7 +43,7 @@ public final class FencingHistory {
   FencingHistory(LocalNode self, Disk disk, List<Fencing> before) {
     this.self = self;
     this.disk = disk;
-    before.stream().filter(fencing -> !fencing.outcome().equals("pending")).forEach(fencings::add);
+    before.forEach(this::add);
   }
 
   void changed() {
