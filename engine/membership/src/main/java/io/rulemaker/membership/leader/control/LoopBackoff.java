@@ -21,9 +21,12 @@ final class LoopBackoff {
     if (event instanceof Event.OperationFinished done && (acting || done.request().probes())) {
       String subject = " of " + done.request().resource() + " on " + done.node();
       int code = done.result().exitCode();
-      String outcome = code == done.key().targetRc() ? done.request().task() : "failure";
+      boolean succeeded = code == done.key().targetRc();
+      String outcome = succeeded ? done.request().task() : "failure";
       count((done.request().probes() ? "probe (rc " + code + ")" : outcome) + subject);
-      if (RECOVERIES.contains(done.request().type()) && counts.containsKey("failure" + subject)) {
+      if (succeeded
+          && RECOVERIES.contains(done.request().type())
+          && counts.containsKey("failure" + subject)) {
         reset(); // Only migration-threshold limits the recoveries of a failing resource.
       }
     } else if (event instanceof Event.AttributeChanged change && acting) {
