@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
@@ -224,6 +225,26 @@ class MigrationReservationTest extends MutualExclusionSteps {
 
     assertRunsOn(preferred);
     assertEquals(Set.of(), reportedHolders());
+  }
+
+  /** The target counts as lost again if the migration succeeds, and only a member can be fenced. */
+  @Test
+  void fencedTargetStaysMemberUntilTheMigrationHasEnded() {
+    beginMigration(OLD, "c");
+    cluster.machine("c").powerOff();
+    cluster.run(5_000);
+    ask(new Command.RemoveMember("c"));
+    assertTrue(isMember("c"));
+
+    cluster.run(90_000);
+
+    assertFalse(isMember("c"));
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  private boolean isMember(String node) {
+    return Members.of(cluster.machine("a").state().cib()).orElseThrow().names().contains(node);
   }
 
   private void beginMigration(String resources, String target) {

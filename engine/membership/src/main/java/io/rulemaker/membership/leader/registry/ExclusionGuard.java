@@ -167,6 +167,13 @@ public final class ExclusionGuard {
     return hasState(target, Hold.State.RESERVED);
   }
 
+  /** Returns whether a connected node is running a {@code migrate_to} whose target is a node. */
+  public boolean isMigratingTo(String target) {
+    return nodes(Contact.ADMITTED).stream()
+        .flatMap(source -> holds(source).stream())
+        .anyMatch(hold -> hold.isMigratingTo(target));
+  }
+
   /** Returns whether a {@code migrate_to} may still be running whose target is the given one. */
   public boolean mayStillArrive(Holder target, boolean needsFencing) {
     String id = InstanceIds.stripInstanceNumber(target.resource());

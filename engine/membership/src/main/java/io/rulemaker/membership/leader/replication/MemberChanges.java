@@ -200,7 +200,7 @@ public final class MemberChanges {
     if (term.followers().isIntroduced(name) && !control.nodesShuttingDown().contains(name)) {
       return Optional.of(new Event.ShutdownRequested(name));
     }
-    if (!term.followers().has(name) && !isStateUncertain(name)) {
+    if (isDown(name) && !registry.guard().isMigratingTo(name)) {
       if (NodeState.of(control.cib(), name).holdsShutdownLocks()) {
         return Optional.of(new Event.HistoryCleared(null, name, false));
       }
