@@ -1,6 +1,8 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Command;
@@ -32,9 +34,17 @@ final class RepetitionChecker implements Watcher {
       counts.replaceAll((action, count) -> Math.max(0, count - REPETITIONS_PER_COMMAND));
     } else if (input instanceof MemberInput.ViewChanged
         || input instanceof MemberInput.StoreFailed
-        || input instanceof MemberInput.DecisionFailed) {
+        || input instanceof MemberInput.DecisionFailed
+        || isDeviceFailure(input)) {
       counts.clear();
     }
+  }
+
+  private static boolean isDeviceFailure(MemberInput input) {
+    return input instanceof MemberInput.LocalEvent local
+        && local.event() instanceof Event.FencingFinished fencing
+        && fencing.result().outcome() == FencingResult.Outcome.FAILED
+        && fencing.result().device() != null;
   }
 
   @Override

@@ -143,6 +143,20 @@ class SafetyChecker implements Watcher {
   public void stepped(String node, MemberInput input) {
     counts.steps++;
     servedSinceBoot.add(node);
+    if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.FetchResponse) {
+      forgetIfRebooted(received.sender());
+    }
+  }
+
+  /** A rebooted node that has reported its holds stays empty, even if it loses power again. */
+  private void forgetIfRebooted(String node) {
+    if (unconfirmed.contains(node) && servedSinceBoot.contains(node)) {
+      mayRun.forEach(
+          (resource, nodes) ->
+              nodes.removeIf(
+                  each -> each.equals(node) && actualState.service(node, resource) == null));
+    }
   }
 
   @Override

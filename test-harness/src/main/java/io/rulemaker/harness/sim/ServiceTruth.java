@@ -38,7 +38,9 @@ final class ServiceTruth implements Watcher {
     UP
   }
 
-  /** A node service that takes no step for this long is considered paused. */
+  /**
+   * A node service that takes no step for this long, or for the loss detection time, was paused.
+   */
   private static final long PAUSE_MS = 2_000;
 
   /** The operations whose success tells the cluster that a resource is active. */
@@ -338,7 +340,7 @@ final class ServiceTruth implements Watcher {
     }
     long nowMs = cluster.time().nowMs();
     Long beforeMs = lastStepMs.put(node, nowMs);
-    if (beforeMs == null || nowMs - beforeMs > PAUSE_MS) {
+    if (beforeMs == null || nowMs - beforeMs > Math.min(PAUSE_MS, cluster.lossDetectionMs())) {
       resumedMs.put(node, nowMs);
     }
   }

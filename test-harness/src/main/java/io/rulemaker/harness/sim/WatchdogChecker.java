@@ -48,6 +48,9 @@ final class WatchdogChecker implements Watcher {
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.WatchdogArmed armed) {
       timeoutsMs.put(node, armed.timeoutMs());
+      if (armed.timeoutMs() == 0 && deadlinesMs.containsKey(node) && isReleased(node)) {
+        deadlinesMs.remove(node); // A leader can fail before its heartbeat reports the release.
+      }
     } else if (input instanceof MemberInput.ResourcesInherited && runningOn(node).isEmpty()) {
       deadlinesMs.remove(node); // A new service that has nothing to protect disarms the device.
     } else if (isVote(input) && deadlinesMs.containsKey(node)) {
@@ -123,6 +126,11 @@ final class WatchdogChecker implements Watcher {
       throw new InvariantViolation(
           node + " gave up its watchdog deadline before a leader released it");
     }
+  }
+
+  private boolean isReleased(String node) {
+    Element cib = cluster.machine(node).disk().durable().cib();
+    return !usesWatchdogs(cib) && mayBeReleased(cluster.machine(node), cib);
   }
 
   /** Returns whether a quorum has stored the end of a promise. A lone member uses the witness. */
