@@ -77,17 +77,8 @@ class VoterChangesTest {
     cluster.machine("c").powerOff();
     cluster.run(WINDOW_MS / 2);
     List.of(unwritable.split(" ")).forEach(name -> cluster.machine(name).diskWorks(false));
-    cluster.run(2 * WINDOW_MS);
-    cluster.machine("c").start();
-    cluster.run(2 * WINDOW_MS);
 
-    Element same = cluster.machine("a").state().cib().child("configuration");
-    long request =
-        cluster.machine("a").ask(new Command.ChangeConfiguration(null, same, "", "test"));
-    cluster.run(WINDOW_MS);
-
-    assertInstanceOf(Reply.Done.class, cluster.machine("a").reply(request));
-    assertFalse(isChangingVoters(cluster.machine("c")));
+    assertCommitsAfterReturnOfC(cluster);
   }
 
   /** Two voters would need the failed disk for every commit, beginning with that change. */
@@ -100,6 +91,11 @@ class VoterChangesTest {
       cluster.setProperty("cluster-delay", "30s");
     }
     cluster.machine("c").powerOff();
+
+    assertCommitsAfterReturnOfC(cluster);
+  }
+
+  private static void assertCommitsAfterReturnOfC(ScriptedCluster cluster) {
     cluster.run(2 * WINDOW_MS);
     cluster.machine("c").start();
     cluster.run(2 * WINDOW_MS);
