@@ -276,11 +276,11 @@ final class ServiceStates {
     runsOf(service).forEach(run -> run.verifiedDownMs = run.downMs);
   }
 
-  /** A late report can be older than the runs that have ended since. */
+  /** A late report can be older than the runs that have ended since, however short they were. */
   private void down(String service, long atMs, Predicate<Run> selected) {
     long sinceMs =
         runsOf(service)
-            .mapToLong(run -> run.toMs)
+            .mapToLong(run -> Math.max(run.toMs, run.fromMs + 1))
             .filter(ms -> ms != ONGOING)
             .reduce(atMs, Math::max);
     runsOf(service).filter(selected).forEach(run -> run.down(sinceMs));

@@ -264,6 +264,14 @@ final class ServiceTracker {
     }
   }
 
+  /** Applies an action that its node has rejected. A pending start no longer holds its instance. */
+  void rejected(OperationRequest request, long atMs) {
+    Instance instance = Observation.serviceOf(request.resource(), request.node());
+    if (request.is(Task.START) && !states.isRunning(instance)) {
+      states.stopped(instance, atMs, atMs);
+    }
+  }
+
   private static Instance sourceOf(OperationRequest migration) {
     return Observation.serviceOf(
         migration.resource(), migration.meta().getOrDefault("migrate_source", ""));

@@ -334,8 +334,10 @@ public final class TimelineBuilder {
     } else {
       return;
     }
-    if (result.status() != ExecutionStatus.INVALID) { // The node rejected it, and called no agent.
+    if (result.status() != ExecutionStatus.INVALID) {
       services.operation(request, seen, beganMs, endedMs);
+    } else if (!result.wasUndelivered()) {
+      services.rejected(request, atMs);
     }
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());

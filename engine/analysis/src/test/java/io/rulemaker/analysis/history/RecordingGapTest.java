@@ -2,6 +2,7 @@ package io.rulemaker.analysis.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import java.util.List;
@@ -138,6 +139,32 @@ class RecordingGapTest extends TimelineScript {
     advanceTo(90_000);
 
     assertEquals(web("s1", "", 65_000, 65_000, 90_000), outages());
+  }
+
+  @Test
+  void lateReportDoesNotDateOutageAtTheProbeThatFoundTheService() {
+    webRunsOn("s1", "s2");
+    newLeader(60_000, holder("s1"), holder("s2"));
+    operation(62_000, "probe", "web", "s1", 0, 10);
+    operation(62_020, "stop", "web", "s1", 0, 20);
+    delayedStop(70_000, "s2", 30_000);
+    advanceTo(90_000);
+
+    assertEquals(
+        List.of(62_000L), outages().stream().map(it -> it.confirmedMs() - BEGIN_MS).toList());
+  }
+
+  @Test
+  void reportsOutageOfCloneWhoseOnlyHolderHasRejectedItsStart() {
+    webRunsOn("s1");
+    restart(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(90_000);
+    join(90_000, "s1", holder("s1"));
+    join(90_000, "s2");
+    report(90_500, "start", "web", "s1", Map.of(), OperationResult.missed());
+    startInstance(91_000, "s2");
+
+    assertEquals(1, outages().size());
   }
 
   @Test
