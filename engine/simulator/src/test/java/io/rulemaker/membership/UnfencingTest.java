@@ -96,6 +96,21 @@ class UnfencingTest {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
   }
 
+  /** A failed unfencing does not prove that the node has lost its storage. */
+  @Test
+  void resourceThatStartedAtBootIsFoundOnNodeThatCannotBeUnfenced() {
+    cluster.machine("c").powerOff();
+    cluster.run(20_000);
+    cluster.virtual.fencer().setBroken("c", true);
+    cluster.machine("c").start();
+    cluster.virtual.actualState().move("db", cluster.nodesOf("db").iterator().next(), "c");
+    cluster.run(60_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertFalse(cluster.nodesOf("db").contains("c"));
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
   private void submit(Event event) {
     cluster.machine("a").answer(new Command.SubmitEvent(event));
     cluster.run(30_000);

@@ -29,7 +29,6 @@ record PrimitiveProbes(Cluster cluster) {
   boolean probe(Primitive resource, Node node) {
     if (resource.seen.knownOn(node)
         || isExempt(resource, node)
-        || Unfencing.excludes(cluster, resource, node)
         || ExecutorScope.withholds(cluster, resource, node)) {
       return false;
     }

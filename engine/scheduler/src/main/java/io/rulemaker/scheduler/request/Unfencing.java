@@ -18,7 +18,7 @@ public final class Unfencing {
 
   private Unfencing() {}
 
-  /** Returns whether a failed unfencing keeps a resource and its probe off a node (F-28a). */
+  /** Returns whether a failed unfencing keeps a resource off a node (F-28a). */
   public static boolean excludes(Cluster cluster, Primitive resource, Node node) {
     return isInUse(cluster)
         && hasFailed(node)
@@ -73,6 +73,9 @@ public final class Unfencing {
         Orderings.link(action, operation(cluster, action.node(), true, null), Kind.NEED);
       }
       return;
+    }
+    if (action.is(Task.MONITOR) && excludes(cluster, resource, action.node())) {
+      return; // The node may still have access, so the probe must run before a start elsewhere.
     }
     Action on = operation(cluster, action.node(), true, null);
     Orderings.link(on, action, action.is(Task.START) ? Kind.ORDER | Kind.FORCE : Kind.ORDER);
