@@ -135,6 +135,7 @@
     A member with a watchdog deadline accepts an activation only while it has standing.
   section: activation-rule
   witness: true
+  test: io.rulemaker.membership.StandingTest#fencingTargetRejectsStartThatWasAlreadyOnItsWay
   edits:
     - class: io.rulemaker.membership.core.ActivationRule
       find: '!watchdog.hasDeadline()'

@@ -2,8 +2,10 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
@@ -64,6 +66,35 @@ class StandingTest {
 
     assertEquals(standing, cluster.performed.contains(delayed));
     assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  /** The member still follows its leader, so only the activation rule rejects the start. */
+  @Test
+  void fencingTargetRejectsStartThatWasAlreadyOnItsWay() {
+    ScriptedCluster cluster = WatchdogClusters.three("c");
+    cluster.startAll();
+    cluster.settle();
+    Effect.PerformOperation start =
+        cluster.performed.stream().filter(it -> it.request().activates()).findFirst().orElseThrow();
+    cluster.performed.clear();
+    Effect.PerformOperation accepted = dispatchAgain(cluster, start, 1_000);
+    cluster.machine("a").ask(new Command.FenceNow("c", "reboot"));
+    cluster.run(ScriptedCluster.LEASE_MS / 2);
+    Effect.PerformOperation rejected = dispatchAgain(cluster, start, 1_001);
+
+    assertTrue(cluster.performed.contains(accepted));
+    assertFalse(cluster.performed.contains(rejected));
+  }
+
+  private static Effect.PerformOperation dispatchAgain(
+      ScriptedCluster cluster, Effect.PerformOperation start, int transition) {
+    var key = new TransitionKey(1, transition, 0, start.key().controller());
+    var action = new Effect.PerformOperation(key, start.term(), "c", start.request());
+    String instance = cluster.virtual.machine("c").service().instance();
+    cluster
+        .machine("c")
+        .step(new MessageReceived("a", new MemberMessage.Dispatch(action, instance)));
+    return action;
   }
 
   /** A fencing target has no standing, so each start would be rejected, probed and repeated. */
