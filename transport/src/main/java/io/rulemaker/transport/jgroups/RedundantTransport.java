@@ -7,16 +7,20 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.Event;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
+import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.logging.Log;
 import org.jgroups.logging.LogFactory;
 import org.jgroups.protocols.BasicTCP;
+import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.IpAddress;
 
 /**
@@ -29,6 +33,7 @@ import org.jgroups.stack.IpAddress;
 class RedundantTransport extends BasicTCP {
   private static final Log CONNECTIONS = LogFactory.getLog(LinkServer.class);
 
+  private static final short GMS_ID = ClassConfigurator.getProtocolId(GMS.class);
   private static final long BIND_INTERVAL_MS = 500;
 
   /** How long a sender waits for queue space before its packet is dropped, in ms. */
@@ -42,6 +47,9 @@ class RedundantTransport extends BasicTCP {
 
   /** The link on which each node's latest packet arrived. */
   private final Map<Address, Integer> activeLinks = new ConcurrentHashMap<>();
+
+  /** The members that were sent a leave response, until the view omits them. */
+  private final Set<Address> leaving = ConcurrentHashMap.newKeySet();
 
   private volatile Set<Address> latest = Set.of();
   private MemberMonitor monitor;
@@ -148,6 +156,15 @@ class RedundantTransport extends BasicTCP {
   }
 
   @Override
+  public Object down(Message message) {
+    if (message.getHeader(GMS_ID) instanceof GMS.GmsHeader header
+        && header.getType() == GMS.GmsHeader.LEAVE_RSP) {
+      Optional.ofNullable(getPhysicalAddressFromCache(message.getDest())).ifPresent(leaving::add);
+    }
+    return super.down(message);
+  }
+
+  @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
     if (to.equals(identity())) {
       receive(to, data, offset, length);
@@ -202,6 +219,9 @@ class RedundantTransport extends BasicTCP {
   public void retainAll(Collection<Address> members) {
     Set<Address> lost = new HashSet<>(latest);
     lost.removeAll(members);
+    // The leave response is never retransmitted, and may still be queued. A member that leaves
+    // gracefully closes its connections when it has received the response.
+    lost.removeIf(leaving::remove);
     latest = Set.copyOf(members);
     for (Address each : lost) {
       LinkQueue[] links = queues.remove(each);

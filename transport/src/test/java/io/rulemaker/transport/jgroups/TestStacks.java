@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import org.jgroups.Address;
 import org.jgroups.JChannel;
 
 /** Runs the production protocol stack with heartbeats only over TCP. */
 final class TestStacks implements AutoCloseable {
   private final List<JChannel> channels = new ArrayList<>();
   private final List<HeartbeatLoop> loops = new ArrayList<>();
+  private volatile long sendDelayMs;
 
   /** Returns a running detector without UDP sockets. */
   FailureDetector detector(int lossDetectionMs) throws IOException {
@@ -37,13 +39,30 @@ final class TestStacks implements AutoCloseable {
       throws Exception {
     JChannel channel =
         JGroupsStack.channel(
-            new RedundantTransport(List.of(own), new LinkDirectory(), new LinkFailures()),
+            transport(own),
             peers,
             members,
             new TlsSockets(key, (executor, socket) -> socket.close()),
             detector(lossDetectionMs));
     channels.add(channel);
     return channel.addAddressGenerator(() -> NodeAddress.of(name, List.of(own)));
+  }
+
+  private RedundantTransport transport(InetSocketAddress own) {
+    return new RedundantTransport(List.of(own), new LinkDirectory(), new LinkFailures()) {
+      @Override
+      void transmit(int link, Address to, byte[] packet) throws Exception {
+        if (sendDelayMs > 0) {
+          Thread.sleep(sendDelayMs);
+        }
+        super.transmit(link, to, packet);
+      }
+    };
+  }
+
+  /** Delays every further packet of all channels before it is written. */
+  void delayPackets(long ms) {
+    sendDelayMs = ms;
   }
 
   /** Connects a cluster of one member. */
