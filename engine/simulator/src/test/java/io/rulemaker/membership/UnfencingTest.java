@@ -111,6 +111,23 @@ class UnfencingTest {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
   }
 
+  /** An agent may need the storage for its probe, and even for its stop. */
+  @ParameterizedTest
+  @ValueSource(strings = {"monitor", "monitor stop"})
+  void resourceRunsElsewhereIfItsAgentFailsOnNodeThatCannotBeUnfenced(String tasks) {
+    cluster.machine("c").powerOff();
+    cluster.run(20_000);
+    cluster.virtual.fencer().setBroken("c", true);
+    for (String task : tasks.split(" ")) {
+      cluster.virtual.actualState().arm(new AgentFault("db", "c", task, 1, false, "", 1));
+    }
+    cluster.machine("c").start();
+    cluster.run(60_000);
+
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
   private void submit(Event event) {
     cluster.machine("a").answer(new Command.SubmitEvent(event));
     cluster.run(30_000);

@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.request.Unfencing;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -58,6 +59,10 @@ final class FailureSimulation implements SimulationListener {
   private final Set<String> failing = new HashSet<>();
 
   private final Consumer<Decision> listener;
+
+  /** Whether the last decision contains a fencing or unfencing that cannot succeed. */
+  private boolean retriesFencing;
+
   private double clock;
   private StatusDocument status;
 
@@ -96,7 +101,7 @@ final class FailureSimulation implements SimulationListener {
     for (int i = 0; i <= MAX_TRANSITIONS && cluster.isPresent(); i++) {
       Map<String, Set<String>> previous = services;
       services = ServiceLocations.of(cluster.get());
-      if (!unfenceable.isEmpty() && i > 1 && services.equals(previous)) {
+      if (retriesFencing && i > 1 && services.equals(previous)) {
         break; // The cluster would retry the fencing forever.
       }
       cluster = simulation.advance(cluster.get());
@@ -190,7 +195,7 @@ final class FailureSimulation implements SimulationListener {
 
   /**
    * Removes the fencing actions that cannot succeed, so that the actions that wait for them never
-   * run.
+   * run. An unfencing that has failed is assumed to fail again.
    */
   private TransitionGraph withoutImpossibleFencing(Decision decision) {
     TransitionGraph graph = decision.graph();
@@ -198,15 +203,16 @@ final class FailureSimulation implements SimulationListener {
     List<Synapse> possible = new ArrayList<>();
     for (Synapse synapse : graph.synapses()) {
       GraphAction action = synapse.action();
-      if (action.isFencing()
-          && !"on".equals(action.meta().get("stonith_action"))
-          && coverage.isUnfenceable(decision.cluster().nodes.named(action.node()))) {
+      Node target = action.isFencing() ? decision.cluster().nodes.named(action.node()) : null;
+      boolean unfences = "on".equals(action.meta().get("stonith_action"));
+      if (target != null && !unfences && coverage.isUnfenceable(target)) {
         unfenceable.add(action.node());
-      } else {
+      } else if (target == null || !unfences || !Unfencing.hasFailed(target)) {
         possible.add(synapse);
       }
     }
-    return unfenceable.isEmpty() ? graph : new TransitionGraph(graph.options(), possible);
+    retriesFencing = possible.size() < graph.synapses().size();
+    return retriesFencing ? new TransitionGraph(graph.options(), possible) : graph;
   }
 
   private boolean fails(GraphAction action) {
@@ -225,7 +231,7 @@ final class FailureSimulation implements SimulationListener {
       if ("on".equals(action.meta().get("stonith_action"))) {
         // Without this record, every later decision would unfence the node and restart its
         // resources.
-        status.nodeState(action.node()).setAttribute("#node-unfenced", Long.toString(now));
+        status.nodeState(action.node()).setAttribute(Unfencing.ATTRIBUTE, Long.toString(now));
       } else if (node != null) {
         // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);

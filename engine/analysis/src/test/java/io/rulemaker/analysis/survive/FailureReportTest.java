@@ -12,7 +12,9 @@ import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.request.Unfencing;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,12 @@ class FailureReportTest {
   }
 
   private static FailureReport report(String text, int links) throws CibException {
+    return report(ClusterReader.parse(text, "test", Status.NODES_UP), links);
+  }
+
+  private static FailureReport report(Element cib, int links) throws CibException {
     return new FailureReport(
-        ClusterReader.parse(text, "test", Status.NODES_UP),
-        1_800_000_000L,
-        PolicySet.builtIn(),
-        new RuntimeFacts(links, 2_000, 5_000, null));
+        cib, 1_800_000_000L, PolicySet.builtIn(), new RuntimeFacts(links, 2_000, 5_000, null));
   }
 
   private static FailureForecast of(List<FailureForecast> forecasts, String failure) {
@@ -101,6 +104,19 @@ class FailureReportTest {
         of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
     assertNull(alone.remedy(), "a single-host device cannot fence other hosts");
     assertTrue(alone.advice().startsWith("n1: add the node to pcmk_host_list"), alone.advice());
+  }
+
+  @Test
+  void nodeThatCannotBeUnfencedTakesOverNoService() throws CibException {
+    String text =
+        FENCED.replace("fence_x", "fence_scsi meta provides=unfencing")
+            + "location home web 100: n1\nlocation never web -inf: n3\n";
+    assertEquals(List.of(), of(report(text).singles(), "node n1 loses power").stopped());
+
+    Element cib = ClusterReader.parse(text, "test", Status.NODES_UP);
+    new StatusDocument(cib).nodeState("n2").setAttribute(Unfencing.ATTRIBUTE, Unfencing.FAILED);
+
+    assertEquals(List.of("web"), of(report(cib, 0).singles(), "node n1 loses power").stopped());
   }
 
   @Test

@@ -37,7 +37,8 @@ public final class Unfencing {
     return cluster.unfencingInUse() && cluster.options().fencingEnabled;
   }
 
-  private static boolean hasFailed(Node node) {
+  /** Returns whether the last unfencing of a node has failed (F-28a). */
+  public static boolean hasFailed(Node node) {
     return FAILED.equals(node.attributes.get(ATTRIBUTE));
   }
 
