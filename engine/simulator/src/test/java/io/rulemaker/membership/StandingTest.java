@@ -163,6 +163,24 @@ class StandingTest {
         cluster.machine("b").state().fencings().stream().map(Reply.Fencing::outcome).toList());
   }
 
+  @Test
+  void fencingsOfBothPartitionsAreListedOldestFirst() {
+    ScriptedCluster cluster = WatchdogClusters.three("b");
+    cluster.startAll();
+    cluster.settle();
+    cluster.partition(List.of("c"), List.of("a", "b"));
+    cluster.run(3_000);
+    cluster.machine("c").ask(new Command.ConfirmDown("b"));
+    cluster.run(60_000);
+    cluster.heal();
+    cluster.run(60_000);
+
+    List<Long> timesMs =
+        cluster.machine("b").state().fencings().stream().map(Reply.Fencing::atMs).toList();
+    assertEquals(2, timesMs.size(), cluster::describe);
+    assertEquals(timesMs.stream().sorted().toList(), timesMs);
+  }
+
   /** Returns a member that has received its first heartbeat at the given time. */
   private static Member follower(Map<String, Long> respondedMs, long arrivalMs) {
     QuorumCounter.Settings quorum = QuorumCounter.Settings.majorityOf(Set.copyOf(NODES));

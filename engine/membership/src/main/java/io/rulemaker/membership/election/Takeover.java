@@ -282,10 +282,15 @@ public final class Takeover {
 
   /** Returns the completed fencings. The newest status may be that of a node that was isolated. */
   private List<Reply.Fencing> fencings() {
-    return Stream.concat(newestQuorate.fencings().stream(), newest.fencings().stream())
-        .filter(fencing -> !fencing.outcome().equals("pending"))
-        .distinct()
-        .toList();
+    List<Reply.Fencing> merged = new ArrayList<>(newestQuorate.fencings());
+    for (Reply.Fencing fencing : newest.fencings()) {
+      if (!merged.contains(fencing)) {
+        // Sorting would reorder the entries of leaders whose clocks differ.
+        merged.add(
+            (int) merged.stream().takeWhile(it -> it.atMs() <= fencing.atMs()).count(), fencing);
+      }
+    }
+    return merged.stream().filter(fencing -> !fencing.outcome().equals("pending")).toList();
   }
 
   /** Returns the initial CIB for the leader's controller. */
