@@ -80,7 +80,6 @@
 - name: watchdog-wait-without-quorum
   safeguard: A watchdog wait fails if the leader lacked quorum at any time during it.
   section: watchdog-fencing
-  witness: true
   test: io.rulemaker.membership.WitnessWatchdogTest#watchdogWaitFailsIfLeaderHasLostQuorum
   edits:
     - class: io.rulemaker.membership.fencing.FencingCoordinator

@@ -10,6 +10,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.CibQueries;
+import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.VirtualCluster;
@@ -41,6 +42,11 @@ public final class LivenessRun {
 
   /** A resource on which nothing depends. Its restart outlasts the run. */
   private static final String SLOW = "slow";
+
+  /** The faults that leave a leader with a quorum, but unable to commit. */
+  private static final List<Kind> STALLING = List.of(Kind.FAILING_DISK, Kind.BROKEN_PATH);
+
+  private static final long RETRY_MS = 5_000;
 
   private final long seed;
   private final RandomChoices random;
@@ -160,13 +166,39 @@ public final class LivenessRun {
       liveness.forbidDisruption();
     }
     int withinMs = 20 * (int) timeout.ms();
+    boolean stalled = false;
     for (SimulatedMachine machine : faulty) {
-      Kind kind = random.pick(permanentFaults(slowCore));
-      history.add(machine.name() + " " + kind);
-      Runnable inject = () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, random));
-      cluster.time().after(random.between(0, withinMs), inject);
+      List<Kind> kinds = pickFaults(machine, permanentFaults(slowCore));
+      stalled |= kinds.equals(STALLING);
+      for (Kind kind : kinds) {
+        history.add(machine.name() + " " + kind);
+        Runnable inject =
+            () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, random));
+        cluster.time().after(random.between(0, withinMs), inject);
+      }
     }
     liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
+    if (stalled) {
+      requireCommit(operator, liveness);
+    }
+  }
+
+  /** A failover needs no commit, so only a configuration change shows a stalled leader. */
+  private void requireCommit(SimulatedOperator operator, LivenessChecker liveness) {
+    for (long ms = 0; operator.acknowledged().isEmpty(); ms += RETRY_MS) {
+      if (ms > maxOutageMs()) {
+        throw new InvariantViolation("no change was committed although a quorum is healthy");
+      }
+      operator.submitMarkerChange(() -> {});
+      liveness.observe(RETRY_MS);
+    }
+  }
+
+  /** Picks one fault or, for some leaders, those of {@link #STALLING}. */
+  private List<Kind> pickFaults(SimulatedMachine machine, List<Kind> possible) {
+    Kind kind = random.pick(possible);
+    boolean leads = machine.serves() && machine.service().leads();
+    return leads && possible.containsAll(STALLING) && random.percent(40) ? STALLING : List.of(kind);
   }
 
   private void addSlowResource() {

@@ -7,6 +7,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -14,6 +15,7 @@ import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import io.rulemaker.simulator.Watcher;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -34,7 +36,16 @@ final class RaceDrill {
     /** The leader loses and regains its quorum during a watchdog wait. */
     QUORUM_GAP,
     /** A fencing and an unfencing of one node are due at the same time. */
-    UNFENCING;
+    UNFENCING,
+
+    /** A fence device is corrected after it has failed to fence a lost node. */
+    DEVICE_CHANGE,
+
+    /** The leader is isolated after it has begun a watchdog wait for a healthy member. */
+    ISOLATED_FENCER,
+
+    /** The history of a promoted instance is cleared, and its next probe is slow. */
+    SLOW_PROBE;
 
     @Override
     public String toString() {
@@ -67,6 +78,15 @@ final class RaceDrill {
     if (options.has(RunOption.WATCHDOG_ONLY) && cluster.witness() != null) {
       races.add(Race.QUORUM_GAP);
     }
+    if (options.fencesStorage()) {
+      races.add(Race.DEVICE_CHANGE);
+    }
+    if (options.has(RunOption.WATCHDOG_ONLY)) {
+      races.add(Race.ISOLATED_FENCER);
+    }
+    if (cluster.all().stream().anyMatch(this::runsPromotedInstance)) {
+      races.add(Race.SLOW_PROBE);
+    }
     return races;
   }
 
@@ -80,6 +100,9 @@ final class RaceDrill {
       case LATE_CONFIRMATION -> rebootBeforeConfirmation(other);
       case QUORUM_GAP -> interruptQuorum(leader, other);
       case UNFENCING -> fenceAndUnfence(leader, other);
+      case DEVICE_CHANGE -> correctDevice(leader, busiestExcept(leader));
+      case ISOLATED_FENCER -> isolateFencer(leader, other);
+      case SLOW_PROBE -> delayProbeOfPromotedInstance(leader);
     }
     cluster.pass(10_000); // No operator should force a recovery before the members have met.
   }
@@ -147,13 +170,7 @@ final class RaceDrill {
     cluster.fencer().setExtraLatency(random.between(2_000, 6_000));
     Runnable fence =
         () -> leader.service().ask(new Command.FenceNow(target.name(), "off"), reply -> {});
-    Change change =
-        Change.edit(
-            (edit, state) -> {
-              edit.parameter("fencing", "ip", "192.0.2.2");
-              return "Changed the fence device";
-            });
-    Runnable unfence = () -> SimulatedConnection.apply(operator, leader, change);
+    Runnable unfence = () -> change(leader, edit -> edit.parameter("fencing", "ip", "192.0.2.2"));
     boolean fencesFirst = random.percent(50);
     (fencesFirst ? fence : unfence).run();
     cluster.pass(random.between(100, 2_000));
@@ -163,6 +180,67 @@ final class RaceDrill {
     cluster.pass(TIMEOUT_MS);
     cluster.fencer().setExtraLatency(0);
     checker.ended = true;
+  }
+
+  private void correctDevice(SimulatedMachine leader, SimulatedMachine target) {
+    cluster.fencer().setBroken(target.name(), true);
+    HostFault isolation = HostFault.inject(HostFault.Kind.ISOLATED, target, random);
+    cluster.pass(cluster.lossDetectionMs() + random.between(0, 2_000));
+    change(leader, edit -> edit.parameter("fencing", "ip", "192.0.2.3"));
+    cluster.pass(random.between(10_000, 20_000));
+    cluster.fencer().setBroken(target.name(), false);
+    cluster.pass(TIMEOUT_MS);
+    isolation.repair();
+  }
+
+  private SimulatedMachine busiestExcept(SimulatedMachine leader) {
+    return cluster.all().stream()
+        .filter(each -> each != leader)
+        .max(Comparator.comparingInt(each -> cluster.actualState().servicesOn(each.name()).size()))
+        .orElseThrow();
+  }
+
+  private void isolateFencer(SimulatedMachine leader, SimulatedMachine target) {
+    leader.service().ask(new Command.FenceNow(target.name(), "reboot"), reply -> {});
+    cluster.pass(random.skewedLow(0, 1_000));
+    HostFault isolation = HostFault.inject(HostFault.Kind.ISOLATED, leader, random);
+    cluster.pass(2 * TIMEOUT_MS);
+    isolation.repair();
+  }
+
+  private void delayProbeOfPromotedInstance(SimulatedMachine leader) {
+    List<String> nodes =
+        cluster.all().stream().filter(this::runsPromotedInstance).map(it -> it.name()).toList();
+    var normal = cluster.faultRates().extraMs;
+    cluster.faultRates().extraMs =
+        request -> request.probes() && nodes.contains(request.node()) ? 5_000 : 0;
+    for (String node : nodes) {
+      // The shutdown makes the scheduler promote another instance.
+      Event cleared = new Event.HistoryCleared(null, node, /* failuresOnly= */ false);
+      leader.service().ask(new Command.SubmitEvent(cleared), reply -> {});
+      leader.service().ask(new Command.SubmitEvent(new Event.ShutdownRequested(node)), reply -> {});
+    }
+    cluster.pass(TIMEOUT_MS);
+    cluster.faultRates().extraMs = normal;
+  }
+
+  private boolean runsPromotedInstance(SimulatedMachine machine) {
+    ActualState actual = cluster.actualState();
+    return actual.servicesOn(machine.name()).stream()
+        .anyMatch(instance -> actual.service(machine.name(), instance).promoted());
+  }
+
+  /** Changes the configuration through a member, unless that member is down. */
+  private void change(SimulatedMachine member, SimulatedOperator.Change edits) {
+    if (member.serves()) {
+      Change change =
+          Change.edit(
+              (edit, state) -> {
+                edits.make(edit);
+                return "Changed the configuration";
+              });
+      SimulatedConnection.apply(operator, member, change);
+    }
   }
 
   private void await(BooleanSupplier condition, long withinMs) {

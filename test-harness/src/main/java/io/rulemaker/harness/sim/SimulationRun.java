@@ -176,7 +176,7 @@ public final class SimulationRun {
     awaitConvergence("after the faults ended");
     tickets.inspect();
     downtime.inspect();
-    runRace(options.random("race"));
+    runRaces(options.random("race"));
     runDrill(options.random("drill"));
   }
 
@@ -237,15 +237,15 @@ public final class SimulationRun {
     randomFaults.end();
   }
 
-  private void runRace(RandomChoices random) {
+  private void runRaces(RandomChoices random) {
     RaceDrill drill = new RaceDrill(cluster, operator, random);
-    List<RaceDrill.Race> races = drill.possible(options);
-    if (!races.isEmpty() && random.percent(50)) {
-      RaceDrill.Race race = random.pick(races);
-      prepareDrill(race.toString());
-      drill.run(race);
-      intervene();
-      awaitConvergence("after the " + race + " drill");
+    for (RaceDrill.Race race : drill.possible(options)) {
+      if (random.percent(30)) {
+        prepareDrill(race.toString());
+        drill.run(race);
+        intervene();
+        awaitConvergence("after the " + race + " drill");
+      }
     }
   }
 
