@@ -220,7 +220,7 @@ public final class ExclusionGuard {
     if (obstacles.isEmpty() && contact(receiver) != Contact.ADMITTED) {
       obstacles.add(Holder.ofAnything(receiver, Contact.AWAITED));
     }
-    return obstacles.isEmpty() ? rivals(request, targets) : obstacles;
+    return obstacles.isEmpty() ? rivals(request, targets, receiver) : obstacles;
   }
 
   /** Returns whether a lost node may be running the instance that a request would activate. */
@@ -248,11 +248,15 @@ public final class ExclusionGuard {
         && restartable.containsKey(Holder.connected(node, request.resource()));
   }
 
-  /** Returns the other holders of a resource, if an action would exceed its instance limit. */
-  private Set<Holder> rivals(OperationRequest request, List<String> targets) {
+  /**
+   * Returns the other holders of a resource, if an action would exceed its instance limit. A node
+   * has room for one instance, so a migration to the receiver exceeds any limit.
+   */
+  private Set<Holder> rivals(OperationRequest request, List<String> targets, String receiver) {
     String primitive = primitive(request);
     Set<Holder> sameInstance = new TreeSet<>();
     Set<Holder> promoted = new TreeSet<>();
+    Set<Holder> arriving = new TreeSet<>();
     nodes.forEach(
         (name, known) -> {
           if (known.contact() == Contact.LOST) {
@@ -264,13 +268,16 @@ public final class ExclusionGuard {
             }
             Holder rival = new Holder(name, known.contact(), hold.resource(), false);
             if (rival.overlaps(request.resource())) {
-              sameInstance.add(rival);
+              (hold.isMigratingTo(receiver) ? arriving : sameInstance).add(rival);
             }
             if (hold.promoted()) {
               promoted.add(new Holder(name, known.contact(), hold.resource(), true));
             }
           }
         });
+    if (!arriving.isEmpty()) {
+      return arriving;
+    }
     if (request.is(Task.PROMOTE)) {
       return promoted.size() < limit(request, "promoted_max") ? Set.of() : promoted;
     }
