@@ -243,12 +243,52 @@ class MigrationReservationTest extends MutualExclusionSteps {
     assertEquals(Set.of(), reportedHolders());
   }
 
+  /** The instance limit of the clone has room for both the source and the target. */
+  @ParameterizedTest
+  @CsvSource({"x, Dummy", "x, Delay", "a, Delay"})
+  void cloneIsNotStartedOnTheTargetBeforeTheMigrationHasEnded(String source, String agent) {
+    beginMigration(OLD, source, "c");
+    submit(new Event.HistoryCleared(null, null, false));
+    cluster.fencingWorks(false);
+    cluster.virtual.network().isolate(source);
+    reboot("c");
+    cluster.fencingWorks(false);
+    configure(
+        "primitive db %s\nclone dbs db\nlocation l dbs resource-discovery=never -inf: %s"
+            .formatted(agent, source));
+    cluster.virtual.network().reconnect(source);
+    cluster.run(10_000);
+    assertFalse(calls.contains("start"), calls::toString);
+
+    cluster.run(120_000);
+
+    assertRunsOn("b", "c", source.equals("a") ? "x" : "a");
+  }
+
+  /** Each stop on the target leaves the reservation, and so unblocks nothing. */
+  @Test
+  void stopOnTheTargetIsNotRepeatedWhileTheSourceCannotBeFenced() {
+    beginMigration(OLD, "x", "c");
+    cluster.virtual.network().isolate("x");
+    reboot("c");
+    cluster.fencingWorks(false);
+    calls.clear();
+
+    cluster.run(30_000);
+
+    assertEquals(List.of(), calls);
+  }
+
   private boolean isMember(String node) {
     return Members.of(cluster.machine("a").state().cib()).orElseThrow().names().contains(node);
   }
 
   private void beginMigration(String resources, String target) {
-    start(on("a", resources));
+    beginMigration(resources, "a", target);
+  }
+
+  private void beginMigration(String resources, String source, String target) {
+    start(on(source, resources));
     cluster.virtual.watch(
         new Watcher() {
           @Override

@@ -224,6 +224,7 @@ final class HolderResolver {
     return event instanceof Event.OperationFinished done
         && done.request().is(Task.STOP)
         && done.result().exitCode() == ExitCode.OK
+        && !guard.isHeld(Holder.connected(done.node(), done.request().resource()))
         && reported.stream()
             .anyMatch(each -> each.contact() == Contact.LOST && control.isRemote(each.node()));
   }

@@ -37,9 +37,14 @@ final class LoopBackoff {
         case RECHECK, WAKE_UP -> reset();
         case ACTION, DECIDE, GRACE, INHERITED -> {}
       }
-    } else if (!(event instanceof Event.HoldersChanged)) {
+    } else if (!(event instanceof Event.HoldersChanged) && !isFailedFencing(event)) {
       reset();
     }
+  }
+
+  /** Every decision repeats a failed fencing, so its failure is not an outside cause. */
+  private static boolean isFailedFencing(Event event) {
+    return event instanceof Event.FencingFinished fencing && !fencing.result().succeeded();
   }
 
   private void count(String event) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.Map;
@@ -21,6 +23,21 @@ class LoopBackoffTest {
       backoff.beginRound();
       finish("start", 1);
       finish(task, exitCode);
+    }
+
+    assertEquals(delayMs, backoff.delayMs());
+  }
+
+  /** Every decision fences a lost node again, so only a success is a change. */
+  @ParameterizedTest
+  @CsvSource({"FAILED, 1000", "DONE, 0"})
+  void failedFencingDoesNotHideLoop(FencingResult.Outcome outcome, long delayMs) {
+    var request = new FencingRequest("b", "off", 60_000, 0, 0);
+    for (int round = 0; round < 10; round++) {
+      backoff.beginRound();
+      finish("stop", 0);
+      backoff.observe(
+          new Event.FencingFinished(null, request, new FencingResult(outcome, "", null)), true);
     }
 
     assertEquals(delayMs, backoff.delayMs());
