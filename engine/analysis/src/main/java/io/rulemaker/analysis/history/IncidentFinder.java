@@ -33,6 +33,11 @@ import java.util.stream.Stream;
 public final class IncidentFinder {
   private static final String UNOBSERVED = "this member was down or had no leader";
 
+  /** Of two instances that were last seen together, the one whose loss was noticed ends later. */
+  private static final Comparator<RunPeriod> BY_END =
+      Comparator.comparingLong(RunPeriod::toMs)
+          .thenComparing(run -> run.noticedMs() < Timeline.ONGOING);
+
   private final Timeline timeline;
 
   /** The interruptions that belong to no incident yet, longest first. */
@@ -195,7 +200,7 @@ public final class IncidentFinder {
       RunPeriod last = periods.get(0);
       for (RunPeriod next : periods.subList(1, periods.size())) {
         addInterruption(last, next.node(), next.fromMs());
-        last = next.toMs() >= last.toMs() ? next : last;
+        last = BY_END.compare(next, last) >= 0 ? next : last;
       }
       addInterruption(last, "", timeline.toMs());
     }

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what is reported for the time in which a member did not follow a leader. */
 class RecordingGapTest extends TimelineScript {
@@ -152,6 +155,22 @@ class RecordingGapTest extends TimelineScript {
 
     assertEquals(
         List.of(62_000L), outages().stream().map(it -> it.confirmedMs() - BEGIN_MS).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"s1, s2", "s2, s1"})
+  void reportsUnknownStateOfCloneWhoseOtherHostWasLost(String lost, String other) {
+    webRunsOn("s1", "s2");
+    restart(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(70_000, "have-quorum='0'", holder(other));
+    quorumLost(70_000, lost);
+    restart(builder.build().until(BEGIN_MS + 72_000));
+    newLeader(120_000, holder(lost));
+    join(120_000, lost, holder(lost));
+    join(120_000, other);
+    startInstance(122_000, other);
+
+    assertEquals(List.of(lost), unknown().stream().map(Interruption::from).toList());
   }
 
   @Test
