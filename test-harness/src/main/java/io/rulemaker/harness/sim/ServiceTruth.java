@@ -334,6 +334,16 @@ final class ServiceTruth implements Watcher {
         && end.request().is(Task.CANCEL)) {
       canceled.add(List.of(name(end.request()), node));
     }
+    if (input instanceof MemberInput.ResourcesInherited inherited) {
+      // A stop confirms nothing if the service crashed before it received the result.
+      inherited
+          .started()
+          .forEach(
+              held ->
+                  unreleased
+                      .computeIfAbsent(name(held.origin()), key -> new HashSet<>())
+                      .add(node));
+    }
     if (RunQueries.commandIn(input) instanceof Command.ConfirmDown confirmation
         && cluster.machine(node).service().leads()) {
       fenced(confirmation.node());
