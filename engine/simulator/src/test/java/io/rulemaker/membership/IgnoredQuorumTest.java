@@ -10,15 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code no-quorum-policy=ignore} applies with fencing only to two nodes. */
 class IgnoredQuorumTest {
+  private static final String IGNORE = "<nvpair id='q' name='no-quorum-policy' value='ignore'/>";
   private static final Command ADD_THIRD =
       new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of())));
 
   private static ScriptedCluster ignoring(boolean fencing, String... members) {
-    String option = "<nvpair id='q' name='no-quorum-policy' value='ignore'/>";
-    String cib = ScriptedCluster.cib(fencing, "a").replace("</cluster_p", option + "</cluster_p");
+    String cib = ScriptedCluster.cib(fencing, "a").replace("</cluster_p", IGNORE + "</cluster_p");
     ScriptedCluster cluster = new ScriptedCluster(cib, members);
     cluster.startAll();
     cluster.settle();
@@ -44,6 +46,37 @@ class IgnoredQuorumTest {
   void rejectsThirdMemberOnlyWithFencing() {
     assertRejected(ignoring(true, "a", "b").machine("a").answer(ADD_THIRD));
     assertInstanceOf(Reply.Done.class, ignoring(false, "a", "b").machine("a").answer(ADD_THIRD));
+  }
+
+  /**
+   * A leader without quorum cannot record its fencing, and forgets it when its service restarts.
+   */
+  @ParameterizedTest
+  @CsvSource({"a, b", "b, a"})
+  void doesNotUnfenceNodeWhoseResourceWasRecoveredWithoutQuorum(String home, String other) {
+    String cib =
+        ScriptedCluster.cib(true, home)
+            .replaceFirst("<primitive id=\"power\"[^>]*>", UnfencingTest.DISK)
+            .replace("</cluster_p", IGNORE + "</cluster_p");
+    ScriptedCluster cluster = new ScriptedCluster(cib, "a", "b");
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.virtual.actualState().requireStorage("db"::equals);
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine(home).kill();
+    cluster.machine(other).powerOff();
+    cluster.machine(other).start();
+    cluster.run(60_000);
+    assertEquals(Set.of("a", "b"), cluster.nodesOf("db"));
+    assertFalse(cluster.virtual.actualState().canWrite(home));
+
+    cluster.machine(other).kill();
+    cluster.startAll();
+    cluster.run(120_000);
+
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
+    assertTrue(cluster.nodesOf("db").stream().allMatch(cluster.virtual.actualState()::canWrite));
   }
 
   private static ScriptedCluster twoNodeWithSecondFenced() {

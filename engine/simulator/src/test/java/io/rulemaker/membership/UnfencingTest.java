@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests unfencing with an agent whose {@code on} action must run on the target. */
 class UnfencingTest {
-  private static final String DISK =
+  static final String DISK =
       """
       <primitive id="power" class="stonith" type="fence_scsi">
         <meta_attributes id="d"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes>

@@ -371,6 +371,8 @@ final class ActionDispatcher {
     } else if (unfences && guard.contact(target) != Contact.ADMITTED) {
       // A change of a device makes the scheduler unfence every node, even one that it has fenced.
       results.add(action.finished(new FencingResult(Outcome.DONE, "it is not connected", null)));
+    } else if (unfences && mayBeFencedWithoutRecord(target)) {
+      skip(action, Outcome.DONE, target + " is not unfenced: its resources also run elsewhere");
     } else if (view.isIsolated() && !target.equals(self.name())) {
       String reason = " is not fenced, because this node cannot reach the message brokers";
       skip(action, Outcome.FAILED, target + reason);
@@ -400,6 +402,16 @@ final class ActionDispatcher {
           term.followers().names(),
           null);
     }
+  }
+
+  /**
+   * A leader that ignores quorum recovers resources after a fencing that it cannot record, so only
+   * the holds show it. A target that was not fenced still has the access with which it started.
+   */
+  private boolean mayBeFencedWithoutRecord(String target) {
+    Set<String> exempt = control.controller().plan().resourcesWithoutUnfencing();
+    return "ignore".equals(control.noQuorumPolicy())
+        && !exempt.containsAll(guard.sharedResources(target));
   }
 
   private void skip(FenceNode action, Outcome outcome, String reason) {

@@ -314,6 +314,18 @@ public final class ExclusionGuard {
     return entryOf(node).holdings().of(primitive);
   }
 
+  /** Returns the primitives that a node may be running, and that another node holds too. */
+  public List<String> sharedResources(String node) {
+    return holds(node).stream()
+        .filter(hold -> hold.state() != Hold.State.RESERVED)
+        .map(hold -> InstanceIds.stripInstanceNumber(hold.resource()))
+        .filter(
+            id ->
+                nodes.keySet().stream()
+                    .anyMatch(it -> !it.equals(node) && !holds(it, id).isEmpty()))
+        .toList();
+  }
+
   /** Returns whether a node still has the given relation to this leader, and holds the instance. */
   public boolean isHeld(Holder holder) {
     return contact(holder.node()) == holder.contact()
