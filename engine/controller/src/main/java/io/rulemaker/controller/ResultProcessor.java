@@ -148,7 +148,7 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     boolean bookkeeping = request.is(Task.CANCEL) || request.is(Task.DELETE);
     boolean cancelled = event.result().status() == ExecutionStatus.CANCELLED;
-    if (!cib.isMember(event.node()) || bookkeeping || cancelled) {
+    if (!cib.isMember(event.node()) || bookkeeping || cancelled || wouldReplaceProbe(event)) {
       return;
     }
     if (wasRejected(event.result())) {
@@ -164,6 +164,16 @@ final class ResultProcessor {
       controller.postponeLeave(request.node()); // The resource may have to be stopped first.
     }
     controller.abortAndDecide(triggerOf(event));
+  }
+
+  /**
+   * Returns whether a recurring operation has succeeded on a node that has yet to be probed. Its
+   * entry has no start parameters, and is removed when the operation is canceled.
+   */
+  private boolean wouldReplaceProbe(OperationFinished event) {
+    return event.request().recurring()
+        && OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())
+        && cib.operations(event.request()).stream().allMatch(entry -> entry.task() == Task.NOTIFY);
   }
 
   /** A probe that finds its resource active has not failed. */

@@ -54,6 +54,32 @@ class CleanUpTest extends ControllerSteps {
     assertEquals("n2", open("demote", "db").node());
   }
 
+  /** A monitor's result has no start parameters, and is removed when the monitor is canceled. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resultOfARecurringMonitorDoesNotReplaceTheProbe(boolean rejoins) {
+    cluster(false);
+    while (!open.get(0).request().recurring()) {
+      answer(open.get(0), expected(open.get(0)));
+    }
+    PerformOperation monitor = open.get(0);
+    run();
+
+    List<Event> events = new ArrayList<>();
+    events.add(
+        rejoins
+            ? new Event.MembershipChanged("n1", List.of("n1"), List.of(), List.of(), true)
+            : new Event.HistoryCleared("db", "n1", false));
+    events.add(monitor.finished(OperationResult.done(ExitCode.OK)));
+    open.addAll(controller.step(events, nowMs).of(PerformOperation.class));
+
+    assertEquals(List.of(true), open.stream().map(it -> it.request().probes()).toList());
+    answer(open.get(0), OperationResult.done(ExitCode.OK));
+    run();
+    parameter("state", "/run/db");
+    assertEquals("n1", open("stop", "db").node());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 5})
   void startsResourceOnceTheParameterThatItsProbesRejectedIsFixed(int exitCode) {

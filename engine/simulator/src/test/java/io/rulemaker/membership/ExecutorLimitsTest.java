@@ -115,22 +115,24 @@ class ExecutorLimitsTest {
   @Test
   void recordsMonitorFailureAboveHistoryLimit() {
     cluster.machine("x").stall(true);
-    register(401, i -> i <= 400 ? inventedStart(i) : monitorResult(0));
+    List<Event> known = List.of(result("start", 0, 0), result("monitor", 10_000, 0));
+    register(402, i -> i <= 2 ? known.get(i - 1) : inventedStart(i));
     cluster.run(100);
 
     leader.step(
-        new MemberInput.MessageReceived("x", new Report("x#9", 402, monitorResult(1), null)));
+        new MemberInput.MessageReceived(
+            "x", new Report("x#9", 403, result("monitor", 10_000, 1), null)));
     cluster.run(100);
 
     assertTrue(ScriptedCluster.text(leader.state().cib()).contains("known_last_failure_0"));
   }
 
-  private static Event monitorResult(int exitCode) {
+  private static Event result(String task, long intervalMs, int exitCode) {
     AgentId agent = AgentId.parse("ocf:heartbeat:Dummy");
-    OperationRequest monitor =
-        new OperationRequest("known", agent, "monitor", 10_000, "x", Map.of(), Map.of(), 1, 0);
+    OperationRequest request =
+        new OperationRequest("known", agent, task, intervalMs, "x", Map.of(), Map.of(), 1, 0);
     return new Event.OperationFinished(
-        new TransitionKey(1, 1, 0, "c"), "x", monitor, OperationResult.done(exitCode));
+        new TransitionKey(1, 1, 0, "c"), "x", request, OperationResult.done(exitCode));
   }
 
   @Test
