@@ -56,3 +56,14 @@
     - class: io.rulemaker.membership.leader.registry.NodeRegistry
       find: 'return !quorum.counter().usesTwoNodeQuorum()'
       replace: 'return true || !quorum.counter().usesTwoNodeQuorum()'
+
+- name: idle-instance-counts-as-stopped
+  safeguard: >-
+    Only an instance that has announced its stop is published as stopped.
+  section: planned-stops
+  witness: true
+  test: io.rulemaker.membership.WitnessWatchdogTest#idleSurvivorOfAFencingIsFencedAgainWhenItIsIsolated
+  edits:
+    - class: io.rulemaker.membership.leader.registry.NodeRegistry
+      find: 'change(node, NodeRecord::confirmedDown);'
+      replace: 'recordLeft(node, List.of());'

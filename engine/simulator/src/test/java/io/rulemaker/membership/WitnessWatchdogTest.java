@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Event;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,51 @@ class WitnessWatchdogTest {
 
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("b").running()));
     assertInstanceOf(Reply.Refused.class, cluster.machine("a").reply(request));
+  }
+
+  @Test
+  void idleSurvivorOfAFencingIsFencedAgainWhenItIsIsolated() {
+    failAfterPeersShutdown(/* losesPower= */ false);
+  }
+
+  @Test
+  void idleSurvivorOfAFencingIsFencedAgainWhenItLosesPower() {
+    failAfterPeersShutdown(/* losesPower= */ true);
+  }
+
+  /** The witness confirms that no member is up, but b was only idle when a fenced it. */
+  private static void failAfterPeersShutdown(boolean losesPower) {
+    ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness("a"));
+    cluster.partition(List.of("a"), List.of("b"));
+    cluster.machine("b").diskWorks(false); // Its term begins only after the shutdown of a.
+    cluster.run(20_000);
+    cluster.machine("a").answer(new Command.SubmitEvent(new Event.ShutdownRequested("a")));
+    cluster.until(() -> cluster.machine("a").left != null);
+    cluster.heal();
+    cluster.run(5_000);
+    cluster.machine("b").diskWorks(true);
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("b")));
+    cluster.machine("a").start();
+    cluster.settle();
+    Event standby = new Event.AttributeChanged("a", "standby", "on");
+    cluster.machine("a").answer(new Command.SubmitEvent(standby));
+    cluster.settle();
+    cluster.fenced.clear();
+
+    if (losesPower) {
+      cluster.machine("b").powerOff();
+    } else {
+      cluster.partition(List.of("a"), List.of("b"));
+      cluster.virtual.witness().cut("b", /* receives= */ false, /* answers= */ false);
+    }
+    cluster.until(() -> "a".equals(cluster.machine("a").state().leader()));
+    Event online = new Event.AttributeChanged("a", "standby", null);
+    cluster.machine("a").answer(new Command.SubmitEvent(online));
+    cluster.run(30_000);
+
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+    assertEquals(List.of("b"), cluster.fenced.stream().map(it -> it.request().target()).toList());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
   }
 
   private static long waitForB(ScriptedCluster cluster) {

@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.fencing.watchdog.WatchdogState;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
@@ -38,6 +39,9 @@ final class DeliveryChecker implements Watcher {
   /** The services that have promised a reset, which they postpone while they run no resource. */
   private final Set<SimulatedService> promised = new HashSet<>();
 
+  /** The instances whose stop a leader has published, so that no later leader fences them. */
+  private final Set<String> stopped = new HashSet<>();
+
   /** The service whose agent is running, by node and resource. */
   private final Map<List<String>, SimulatedService> callers = new HashMap<>();
 
@@ -53,6 +57,8 @@ final class DeliveryChecker implements Watcher {
       // Two leases, plus 1% for the drift of the receiver's clock.
       long untilMs = cluster.time().nowMs() + heartbeat.lossDetection().leaseMs() * 202 / 100;
       heartbeat.followers().forEach(node -> standingUntilMs.merge(node, untilMs, Math::max));
+    } else if (message instanceof MemberMessage.StatusUpdate update && update.root() != null) {
+      stopped.addAll(List.of(update.root().get(StatusReplica.STOPS, "").split(" ")));
     } else if (message instanceof MemberMessage.HeartbeatResponse response) {
       if (response.watchdogMs() > 0) {
         promised.add(service);
@@ -89,6 +95,9 @@ final class DeliveryChecker implements Watcher {
     SimulatedService service = cluster.machine(action.node()).service();
     if (receivers.put(action, service) == service) {
       throw violation(service, action.request(), "twice");
+    }
+    if (action.request().activates() && stopped.contains(service.instance())) {
+      throw violation(service, action.request(), "after a leader had published its stop");
     }
     if (action.request().activates()
         && promised.contains(service)

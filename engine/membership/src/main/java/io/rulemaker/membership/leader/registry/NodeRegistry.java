@@ -83,18 +83,19 @@ public final class NodeRegistry {
     start.votes().forEach(this::admit);
   }
 
-  private void inherit(Takeover start, boolean allStopped) {
+  private void inherit(Takeover start, boolean allDown) {
     Set<String> stops = start.stoppedInstances();
     committed
         .nodes()
         .all()
         .forEach(
             (node, known) -> {
-              if (known.mayRun()
-                  && view.isMember(node)
-                  && isDownDurable()
-                  && (allStopped || stops.contains(known.instance()))) {
-                recordLeft(node, List.of());
+              if (known.mayRun() && view.isMember(node) && isDownDurable()) {
+                if (stops.contains(known.instance())) {
+                  recordLeft(node, List.of());
+                } else if (allDown) {
+                  change(node, NodeRecord::confirmedDown); // An idle instance may still rejoin.
+                }
               }
               guard.recordLeft(
                   node,
@@ -223,21 +224,28 @@ public final class NodeRegistry {
     guard.recordLost(node);
   }
 
-  /** Records that a node accepts no more actions, and leaves the given resources running. */
+  /**
+   * Records a node's own announcement that it leaves the given resources running. Without any, its
+   * instance never activates a resource again. Nothing else may be published as a stop.
+   */
   public void recordLeft(String node, List<Hold> holds) {
-    guard.recordLeft(node, holds);
-    change(node, known -> known.left(Set.copyOf(guard.holdersOn(node))));
+    recordLeftRunning(node, holds);
     String listed = committed.nodes().get(node).instance();
     if (holds.isEmpty() && view.isMember(node) && listed != null) {
       stopped.put(node, listed);
     }
   }
 
+  private void recordLeftRunning(String node, List<Hold> holds) {
+    guard.recordLeft(node, holds);
+    change(node, known -> known.left(Set.copyOf(guard.holdersOn(node))));
+  }
+
   /** Releases an instance on an operator's word, because its node cannot be probed. */
   public void release(String node, String instance) {
     guard.release(node, instance);
     if (guard.contact(node) == Contact.LEFT) {
-      recordLeft(node, guard.holds(node));
+      recordLeftRunning(node, guard.holds(node));
     }
   }
 
