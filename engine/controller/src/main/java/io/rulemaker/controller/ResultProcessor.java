@@ -87,7 +87,7 @@ final class ResultProcessor {
     }
     running.transition().records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
-    if ((action.is(Task.CANCEL) || action.is(Task.DELETE)) && cib.operations(request).isEmpty()) {
+    if ((action.is(Task.CANCEL) || action.is(Task.DELETE)) && isUnknown(request)) {
       // The resource may need a probe, or a recorded failure may have kept it stopped.
       controller.requestDecision(
           Trigger.routine(request.resource() + " has no history on " + request.node()));
@@ -173,7 +173,11 @@ final class ResultProcessor {
   private boolean wouldReplaceProbe(OperationFinished event) {
     return event.request().recurring()
         && OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())
-        && cib.operations(event.request()).stream().allMatch(entry -> entry.task() == Task.NOTIFY);
+        && isUnknown(event.request());
+  }
+
+  private boolean isUnknown(OperationRequest request) {
+    return cib.nodeState(request.node()).observations(request.resource()).isEmpty();
   }
 
   /** A probe that finds its resource active has not failed. */

@@ -351,6 +351,32 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     assertEquals(Set.of(), reportedHolders());
   }
 
+  @Test
+  void notificationDoesNotReplaceTheProbeAfterARefresh() {
+    String notified = PROMOTED_ON_C.replace("promotable=true", "promotable=true notify=true");
+    start(notified + "property enable-startup-probes=false\n");
+    cluster.performed.clear();
+    cluster.virtual.watch(
+        new Watcher() {
+          private boolean refreshed;
+
+          @Override
+          public void ordered(String instance, PerformOperation action) {
+            if (action.request().is(Task.NOTIFY) && action.node().equals("c") && !refreshed) {
+              refreshed = true;
+              Event refresh = new Event.HistoryCleared(null, "c", false);
+              cluster.machine("a").ask(new Command.SubmitEvent(refresh));
+            }
+          }
+        });
+
+    submit(new Event.AttributeChanged("b", "standby", "on"));
+
+    assertEquals(
+        List.of(), cluster.performed.stream().filter(it -> it.request().is(Task.START)).toList());
+    assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "clone dbs db meta clone-max=1\n"})
   void frozenMemberDoesNotRestartFormerCloneThatStillRunsElsewhere(String clone) {

@@ -54,6 +54,14 @@ public record HistoryEntry(Element xml) {
     return task().activatesLocally() && !isPending() && !hasSucceeded(task());
   }
 
+  /** Returns whether this is a probe that found its resource active and healthy. */
+  public boolean isActiveProbe() {
+    return task() == Task.MONITOR
+        && !isRecurring()
+        && !isPending()
+        && ExitCode.isHealthy(exitCode());
+  }
+
   /** Returns whether this is a probe whose result bans the node until it is repeated (ST-28). */
   public boolean isMaskedProbe() {
     return task() == Task.MONITOR

@@ -201,6 +201,14 @@ public record NodeState(Element xml) {
         .flatMap(history -> new OperationHistory(history).entries().stream());
   }
 
+  /** Returns the {@link OperationHistory#observations} of a resource. */
+  public List<HistoryEntry> observations(String resource) {
+    return histories().stream()
+        .filter(history -> resource.equals(history.resource()))
+        .flatMap(history -> history.observations().stream())
+        .toList();
+  }
+
   public boolean holdsShutdownLocks() {
     return histories().stream().anyMatch(OperationHistory::isLocked);
   }

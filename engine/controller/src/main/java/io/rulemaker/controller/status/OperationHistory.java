@@ -43,6 +43,11 @@ public record OperationHistory(Element xml) {
     return entries;
   }
 
+  /** Returns the entries that show the resource's state, which a notification does not. */
+  public List<HistoryEntry> observations() {
+    return entries().stream().filter(entry -> entry.task() != Task.NOTIFY).toList();
+  }
+
   @Nullable HistoryEntry entry(String id) {
     Element entry = xml.child(ENTRY, "id", id);
     return entry == null ? null : new HistoryEntry(entry);

@@ -119,7 +119,7 @@ final class HolderResolver {
       Set<String> recorded = new HashSet<>();
       NodeState state = NodeState.of(control.cib(), node);
       state.histories().stream()
-          .filter(history -> !history.entries().isEmpty())
+          .filter(history -> !history.observations().isEmpty())
           .forEach(history -> recorded.add(history.resource()));
       guard.holds(node).stream()
           .filter(hold -> state.hasJoined() && hold.action() == null)
@@ -308,9 +308,9 @@ final class HolderResolver {
    * or nodes for which probes are disabled.
    */
   private void findOverlooked(TransitionPlan decision) {
-    found.removeIf(holder -> !hasHistory(holder.node(), holder.resource()));
     overlooked.keySet().removeIf(holder -> !decision.isActive(holder.resource(), holder.node()));
     found.addAll(overlooked.keySet());
+    found.removeIf(it -> history(it.node(), it.resource()).noneMatch(HistoryEntry::isActiveProbe));
     attempted.removeAll(overlooked.keySet()); // Only a failed attempt delays the next one.
     overlooked.clear();
 
@@ -343,7 +343,7 @@ final class HolderResolver {
   }
 
   private Stream<HistoryEntry> history(String node, String instance) {
-    return NodeState.of(control.cib(), node).operations(instance);
+    return NodeState.of(control.cib(), node).observations(instance).stream();
   }
 
   private void probeOverlooked() {
