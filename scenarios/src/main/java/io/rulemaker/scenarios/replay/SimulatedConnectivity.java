@@ -7,6 +7,8 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.VirtualCluster;
@@ -15,6 +17,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sets the node attributes of the {@link ConnectivityAgent connectivity agents} in a replay. A
@@ -23,12 +26,17 @@ import java.util.TreeMap;
 final class SimulatedConnectivity implements Watcher {
   private record Instance(String node, String resource) {}
 
+  private static final long RETRY_MS = 1_000;
+
   private final VirtualCluster cluster;
   private final Map<String, ConnectivityAgent> configured = new TreeMap<>();
   private final Set<Instance> disconnected = new HashSet<>();
 
   /** The instances whose next monitor finds a change. */
   private final Set<Instance> changed = new HashSet<>();
+
+  /** The instances that have requested the removal of their attribute since their last update. */
+  private final Set<Instance> removing = new HashSet<>();
 
   private long lastRemovalMs;
 
@@ -78,22 +86,39 @@ final class SimulatedConnectivity implements Watcher {
     Instance instance = new Instance(node, resource);
     SimulatedMachine machine = cluster.machine(node);
     if (request.is(Task.STOP)) {
-      lastRemovalMs = Math.max(lastRemovalMs, cluster.time().nowMs() + agent.dampenMs());
-      machine.power().after(agent.dampenMs(), () -> removeUnlessRestarted(machine, agent));
+      removeUnlessRestarted(machine, agent);
     } else if (changed.remove(instance) || !request.recurring()) {
       write(machine, agent, agent.value(disconnected.contains(instance) ? 0 : agent.targets()));
     }
   }
 
+  /** Like the real agent, leaves the delay to the leader, and retries if that is lost. */
   private void removeUnlessRestarted(SimulatedMachine machine, ConnectivityAgent agent) {
-    if (!cluster.actualState().nodesOf(agent.resource()).contains(machine.name())) {
-      write(machine, agent, null);
+    if (!machine.serves()
+        || cluster.actualState().nodesOf(agent.resource()).contains(machine.name())) {
+      return;
     }
+    lastRemovalMs = Math.max(lastRemovalMs, cluster.time().nowMs() + agent.dampenMs());
+    Instance instance = new Instance(machine.name(), agent.resource());
+    removing.add(instance);
+    var removal = new Event.AttributeChanged(machine.name(), agent.attribute(), null);
+    machine
+        .service()
+        .ask(
+            new Command.Dampen(removal, Math.min(agent.dampenMs(), TimeUnit.DAYS.toMillis(1))),
+            reply -> {
+              if (!(reply instanceof Reply.Done)) {
+                machine.power().after(RETRY_MS, () -> removeUnlessRestarted(machine, agent));
+              }
+            });
   }
 
-  private static void write(SimulatedMachine machine, ConnectivityAgent agent, String value) {
+  private void write(SimulatedMachine machine, ConnectivityAgent agent, String value) {
     if (machine.serves()) {
       Event event = new Event.AttributeChanged(machine.name(), agent.attribute(), value);
+      if (removing.remove(new Instance(machine.name(), agent.resource()))) {
+        machine.service().ask(new Command.SubmitEvent(event), reply -> {}); // Cancels the removal.
+      }
       machine.service().happened(event);
     }
   }

@@ -43,9 +43,14 @@ final class Dampening {
   /** The attributes whose timers have not expired yet. */
   private final Set<String> waiting = new HashSet<>();
 
-  /** A change, with the service instance that ran on its node when it arrived (null if unknown). */
+  /**
+   * A change that waits for its timer.
+   *
+   * @param instance the service instance that ran on its node when it arrived; null if unknown
+   * @param caused whether it arrived during an action, which may have caused it
+   */
   private record PendingChange(
-      AttributeChanged change, @Nullable String instance, Consumer<Reply> client) {}
+      AttributeChanged change, @Nullable String instance, boolean caused, Consumer<Reply> client) {}
 
   Dampening(LeaderContext leader, ControlLoop loop) {
     this.out = leader.member().out();
@@ -84,9 +89,12 @@ final class Dampening {
       client.accept(new Reply.Done(""));
       return;
     }
+    boolean caused =
+        repeated && older != null ? older.caused() : control.controller().isInTransition();
     byName
         .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
-        .put(change.node(), new PendingChange(change, term.instance(change.node()), client));
+        .put(
+            change.node(), new PendingChange(change, term.instance(change.node()), caused, client));
     if (older != null) {
       older.client().accept(SUPERSEDED);
     }
@@ -131,6 +139,9 @@ final class Dampening {
       if (!restarted
           && !Objects.equals(change.value(), Attributes.currentValue(change, control.cib()))) {
         events.add(change);
+        if (pending.caused()) {
+          control.attributeToActions(change);
+        }
       }
     }
     if (!events.isEmpty()) {

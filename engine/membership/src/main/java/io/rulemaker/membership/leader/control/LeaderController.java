@@ -61,6 +61,7 @@ public final class LeaderController {
   private final DecisionInputs inputs;
   private final Map<String, Effect.SetTimer> timers = new LinkedHashMap<>();
   private final LoopBackoff backoff = new LoopBackoff();
+  private final Set<Event> caused = new HashSet<>();
   private long backoffMs;
   private boolean started;
   private long lastDecided;
@@ -189,12 +190,18 @@ public final class LeaderController {
     return effects;
   }
 
+  /** Marks an event of the next step as the delayed effect of an action, not an outside cause. */
+  public void attributeToActions(Event event) {
+    caused.add(event);
+  }
+
   /** Adds the event that begins or ends the pause in a decision loop. */
   private List<Event> withBackoff(List<Event> events) {
     if (events.isEmpty() && controller.idle()) {
       backoff.reset(); // Holders are probed again after a delay of their own.
     }
-    events.forEach(event -> backoff.observe(event, controller.isInTransition()));
+    events.forEach(
+        event -> backoff.observe(event, caused.remove(event) || controller.isInTransition()));
     long delayMs = backoff.delayMs();
     List<Event> all = new ArrayList<>(events);
     if ((backoffMs > 0) != (delayMs > 0)) {
