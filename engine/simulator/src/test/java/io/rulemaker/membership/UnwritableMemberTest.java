@@ -38,7 +38,7 @@ class UnwritableMemberTest {
     "2000, true, true",
     "5000, true, true",
     "1300, true, false",
-    "5000, false, false",
+    "4800, false, false",
     "8000, false, true",
     "600000, false, true"
   })
@@ -121,6 +121,39 @@ class UnwritableMemberTest {
 
     assertFalse(cluster.machine("e").running().contains("db"));
     assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(List.of(), cluster.fenced);
+  }
+
+  /** The vote waits for the write that records the leader's shutdown. */
+  @ParameterizedTest
+  @ValueSource(longs = {4_500, 4_850, 5_000, 6_500})
+  void slowMemberSurvivesTheLeadersShutdownUnlessItWasReported(long writeMs) {
+    create("a b c d e", "");
+    disk("e").setExtraLatency(writeMs);
+    cluster.run(60_000);
+    boolean reported = reportedTo("a").contains("e");
+
+    cluster.machine("a").answer(new Command.Leave("a"));
+    cluster.run(60_000);
+
+    assertTrue(reported || cluster.fenced.isEmpty(), cluster.fenced::toString);
+  }
+
+  /** No quorum can store a change, so this is the remedy that the warning prints. */
+  @ParameterizedTest
+  @CsvSource({"stonith-enabled=true, true", "stonith-enabled=true, false", WATCHDOGS + ", false"})
+  void temporaryStandbyEvacuatesMemberWhileAnotherIsDown(String properties, boolean hangs) {
+    create("a b c", properties);
+    assertLeaves("b", "c");
+    disk("c").setExtraLatency(hangs ? 3_600_000 : 0);
+    disk("c").setFailing(!hangs);
+    cluster.run(DETECTION_MS);
+
+    Event standby = new Event.AttributeChanged("c", "standby", "on");
+    cluster.machine("a").answer(new Command.SubmitEvent(standby));
+    cluster.run(5_000);
+
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
     assertEquals(List.of(), cluster.fenced);
   }
 

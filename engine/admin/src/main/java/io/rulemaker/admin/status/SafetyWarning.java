@@ -92,8 +92,9 @@ public record SafetyWarning(Kind kind, String node, String message) {
         Kind.DATA_DIRECTORY_UNWRITABLE,
         node,
         ("The data directory of %s is not writable (%s). If the node fails to store a vote, it"
-                + " cannot follow a new leader and may be fenced. Fix its disk.")
-            .formatted(node, reason));
+                + " cannot follow a new leader and may be fenced. Fix its disk, or evacuate it with"
+                + " 'rulemaker node standby --until-restart %s'.")
+            .formatted(node, reason, node));
   }
 
   /** Returns the warning as a line of command output. */

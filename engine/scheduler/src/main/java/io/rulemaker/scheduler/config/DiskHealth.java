@@ -14,9 +14,14 @@ public final class DiskHealth {
 
   private DiskHealth() {}
 
-  /** Returns how long a write may take in an election, in ms. Watchdogs allow only one lease. */
+  /**
+   * Returns how long a write may take in an election, in ms. A vote may have to wait for an earlier
+   * write, and both must end within the response timeout. Watchdogs allow only one lease.
+   */
   public static long writeLimitMs(LossDetection timeout, ClusterProperties properties) {
-    return new WatchdogOptions(properties::value).isActive() ? timeout.leaseMs() : timeout.ms();
+    return new WatchdogOptions(properties::value).isActive()
+        ? timeout.leaseMs()
+        : Math.min(timeout.ms(), timeout.responseTimeoutMs() / 2);
   }
 
   /** Returns the nodes whose problem prevents votes. A full disk has reserved space for them. */
