@@ -7,11 +7,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.fencing.AgentHost;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -41,6 +44,10 @@ public final class SimulatedFenceDevices {
   private final RandomChoices random;
   private final Set<String> broken = new HashSet<>();
   private final Set<String> fenced = new HashSet<>();
+
+  /** The target of each fencing that has taken effect. */
+  private final List<String> history = new ArrayList<>();
+
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
@@ -135,7 +142,8 @@ public final class SimulatedFenceDevices {
 
   /**
    * Switches the power of a machine. A request that has reached the switch takes effect even if the
-   * agent is killed in the meantime.
+   * agent is killed in the meantime. As the protocol assumes, an unfencing does not undo a later
+   * fencing if it has timed out, or if its fencer was killed or paused.
    */
   private void switchPower(
       String host,
@@ -160,7 +168,29 @@ public final class SimulatedFenceDevices {
             cluster.time().after(replyMs, () -> whenDone.accept(outcome));
           }
         };
-    cluster.time().after(switchMs, usesReservations(spec) ? () -> process.accept(effect) : effect);
+    long dueMs = cluster.time().nowMs() + switchMs;
+    int earlierFencings = Collections.frequency(history, target);
+    BooleanSupplier undoes =
+        () -> action.equals("on") && Collections.frequency(history, target) > earlierFencings;
+    Runnable inProcess =
+        () -> {
+          if (!undoes.getAsBoolean() || (!timesOut && cluster.time().nowMs() == dueMs)) {
+            effect.run();
+          } else if (!timesOut) {
+            whenDone.accept(exited(0, "")); // As if it had taken effect before the pause.
+          }
+        };
+    cluster
+        .time()
+        .after(
+            switchMs,
+            () -> {
+              if (usesReservations(spec) || undoes.getAsBoolean()) {
+                process.accept(inProcess);
+              } else {
+                effect.run();
+              }
+            });
   }
 
   private ProcessOutcome apply(String host, ProcessSpec spec, String action, String target) {
@@ -179,6 +209,7 @@ public final class SimulatedFenceDevices {
     }
     if (!action.equals("on")) {
       fenced.add(target);
+      history.add(target);
     }
     if (cutsPower) {
       cluster.switchPower(target, action);
