@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -12,6 +13,7 @@ import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +60,9 @@ public final class ActualState {
   private final Map<Key, Service> services = new HashMap<>();
   private final Map<Key, OperationRequest> starts = new HashMap<>();
   private final Map<Key, Long> longestMonitorIntervalsMs = new HashMap<>();
+
+  /** The start that a leader has last dispatched for each service, oldest first. */
+  private final Map<Key, OperationRequest> dispatchedStarts = new LinkedHashMap<>();
 
   /** The start delays of the monitors that have not run yet. */
   private final Map<Key, Long> monitorDelaysMs = new HashMap<>();
@@ -205,7 +210,7 @@ public final class ActualState {
     boolean device = request.agent().standard().equals("stonith");
     if (!device && !request.meta().containsKey("clone_max")) {
       for (String node : nodesOf(request.resource())) {
-        if (conflicts(request.node(), node)) {
+        if (conflicts(request.node(), node) && !wasClonedSince(request, node)) {
           String text =
               "%s was started on %s while it was running on %s"
                   .formatted(request.resource(), request.node(), node);
@@ -214,6 +219,23 @@ public final class ActualState {
       }
     }
     put(request, Service.RUNNING);
+  }
+
+  /** Records that a leader has sent an operation to its node. */
+  void dispatched(OperationRequest request) {
+    if (request.is(Task.START)) {
+      dispatchedStarts.remove(new Key(request));
+      dispatchedStarts.put(new Key(request), request);
+    }
+  }
+
+  /** Returns whether a second instance of a clone has overtaken a start that was on its way. */
+  private boolean wasClonedSince(OperationRequest start, String other) {
+    return start.is(Task.START)
+        && dispatchedStarts.entrySet().stream()
+            .dropWhile(each -> !each.getKey().equals(new Key(start)))
+            .filter(each -> each.getKey().matches(start.resource(), other))
+            .anyMatch(each -> Integers.parse(each.getValue().meta().get("clone_max"), 1) > 1);
   }
 
   /** Records a violation if a clone has more promoted instances than it allows. */

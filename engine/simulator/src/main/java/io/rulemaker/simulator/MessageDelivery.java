@@ -109,6 +109,10 @@ public final class MessageDelivery {
     suspended.putIfAbsent(sender, new ArrayList<>());
   }
 
+  public boolean isSuspended(String sender) {
+    return suspended.containsKey(sender);
+  }
+
   /** Delivers the messages that {@link #suspend} has delayed. */
   public void resume(String sender) {
     Optional.ofNullable(suspended.remove(sender)).ifPresent(late -> late.forEach(Runnable::run));

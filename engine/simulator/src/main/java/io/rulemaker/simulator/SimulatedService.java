@@ -324,8 +324,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private void notifySent(Message message) {
     // No node performs the action of a dispatch that names no instance.
     boolean recall = message instanceof Dispatch dispatch && dispatch.instance() == null;
-    cluster.notifyWatchers(
-        watcher -> watcher.sent(this, recall ? message : Dispatch.unwrap(message)));
+    Message sent = recall ? message : Dispatch.unwrap(message);
+    if (sent instanceof Effect.PerformOperation action) {
+      cluster.actualState().dispatched(action.request());
+    }
+    cluster.notifyWatchers(watcher -> watcher.sent(this, sent));
   }
 
   private void store(long writeId, MemberDocument document) {

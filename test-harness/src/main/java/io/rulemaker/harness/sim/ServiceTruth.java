@@ -77,7 +77,7 @@ final class ServiceTruth implements Watcher {
    */
   private final Map<String, Set<String>> unreleased = new HashMap<>();
 
-  /** For each clone, the times at which an instance started while another one was unreleased. */
+  /** For each resource, the times at which an instance started while another was unreleased. */
   private final Map<String, Set<Long>> overlappingStartsMs = new HashMap<>();
 
   private long lossDetectionAtPowerOffMs;
@@ -95,7 +95,7 @@ final class ServiceTruth implements Watcher {
     }
     for (String service : changedBy(request)) {
       changing.merge(List.of(service, node), 1, Integer::sum);
-      if (!request.is(Task.STOP) || state(service, node) != State.DOWN) {
+      if (request.type().isActivating() || state(service, node) != State.DOWN) {
         set(service, node, State.EITHER);
       }
     }
@@ -105,6 +105,7 @@ final class ServiceTruth implements Watcher {
     }
     if (request.is(Task.MIGRATE_FROM)) {
       set(name(request), request.meta().get("migrate_source"), State.EITHER);
+      recordOverlappingStart(request); // Like Dummy, the agent starts a service that was down.
     }
   }
 
@@ -113,10 +114,14 @@ final class ServiceTruth implements Watcher {
     nodes.add(node);
     if ((nodes.size() > 1 || precedesFencing(request))
         && Integers.parse(request.meta().get("clone_max"), 1) > 1) {
-      overlappingStartsMs
-          .computeIfAbsent(name(request), key -> new HashSet<>())
-          .add(cluster.time().nowMs());
+      recordOverlappingStart(request);
     }
+  }
+
+  private void recordOverlappingStart(OperationRequest request) {
+    overlappingStartsMs
+        .computeIfAbsent(name(request), key -> new HashSet<>())
+        .add(cluster.time().nowMs());
   }
 
   /** Returns whether a start does not wait for a lost node, whose instances are then unknown. */
@@ -129,7 +134,7 @@ final class ServiceTruth implements Watcher {
 
   /**
    * Returns whether an outage ended before a stop, probe or fencing had confirmed it: the service
-   * recovered by itself, or another instance of its clone was started.
+   * recovered by itself, was migrated, or another instance of its clone was started.
    */
   boolean wasUnverifiable(String service, Period outage) {
     return totalMs(service, null, State.UP, outage.toMs(), outage.toMs() + 1) > 0
@@ -220,13 +225,13 @@ final class ServiceTruth implements Watcher {
   }
 
   /**
-   * Returns whether a node is an executor that can send but not receive. It reports nothing, yet
-   * the simulated network keeps it in the members' views.
+   * Returns whether a node is an executor that can send but not receive, or whose messages are
+   * held. It reports nothing, yet the simulated network keeps it in the members' views.
    */
   private boolean cannotReport(String node) {
-    return cluster.network().isCut()
-        && cluster.all().stream().anyMatch(each -> !each.votes() && each.name().equals(node))
-        && cluster.machines().stream().anyMatch(member -> canOnlySend(node, member.name()));
+    return cluster.executors().stream().anyMatch(each -> each.name().equals(node))
+        && (cluster.network().delivery().isSuspended(node)
+            || cluster.machines().stream().anyMatch(member -> canOnlySend(node, member.name())));
   }
 
   /** Records a live migration that the target has not confirmed yet. */
