@@ -157,6 +157,15 @@
       find: 'while (!busy && !waiting.isEmpty())'
       replace: 'while (!waiting.isEmpty())'
 
+- name: delayed-start-overtaken
+  safeguard: No probe or stop overtakes an activation that waits for its start-delay.
+  section: action-dispatch
+  test: io.rulemaker.membership.HealthyQuorumTest#lateFencingConfirmationDoesNotDuplicateADelayedStart
+  edits:
+    - class: io.rulemaker.agents.ResourceQueue
+      find: 'if (entry.action.request().type().isActivating())'
+      replace: 'if (false)'
+
 - name: orphaned-agent-not-awaited
   safeguard: An operation waits for an agent of its resource that outlived a crash of the service.
   section: action-dispatch

@@ -158,7 +158,7 @@ public final class OperationRunner {
     return stale;
   }
 
-  private void refuse(PerformOperation action, String why) {
+  void refuse(PerformOperation action, String why) {
     if (action.request().is(Task.STOP)) {
       rejectedStops.add(action.request().resource());
     }

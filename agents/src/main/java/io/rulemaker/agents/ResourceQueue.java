@@ -2,12 +2,14 @@ package io.rulemaker.agents;
 
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,8 @@ final class ResourceQueue {
   private final Map<String, RecurringTask> recurring = new LinkedHashMap<>();
   private boolean busy;
 
-  /** The number of one-time operations that wait for their start delay. */
-  private int delayed;
+  /** The one-time operations that wait for their start delay. */
+  private final List<Entry> delayed = new ArrayList<>();
 
   ResourceQueue(OperationRunner owner) {
     this.owner = owner;
@@ -44,6 +46,8 @@ final class ResourceQueue {
       cancel(request.key()); // A repeated request replaces the existing recurring operation.
       series = new RecurringTask(action);
       recurring.put(request.key(), series);
+    } else if (!request.is(Task.NOTIFY)) {
+      rejectDelayedActivations();
     }
     Entry entry = new Entry(action, series);
     if (request.startDelayMs() > 0 && series != null) {
@@ -51,15 +55,29 @@ final class ResourceQueue {
       series.recordResult(
           OperationResult.scheduled(action.key().targetRc()), request.startDelayMs());
     } else if (request.startDelayMs() > 0) {
-      delayed++;
+      delayed.add(entry);
       owner.after(
           request.startDelayMs(),
           () -> {
-            delayed--;
-            enqueue(entry);
+            if (delayed.remove(entry)) {
+              enqueue(entry);
+            }
           });
     } else {
       enqueue(entry);
+    }
+  }
+
+  /**
+   * Keeps a later operation from overtaking an activation. A probe or a stop would release the hold
+   * of an instance that is yet to start.
+   */
+  private void rejectDelayedActivations() {
+    for (Entry entry : List.copyOf(delayed)) {
+      if (entry.action.request().type().isActivating()) {
+        delayed.remove(entry);
+        owner.refuse(entry.action, "a later operation arrived during its start-delay");
+      }
     }
   }
 
@@ -85,7 +103,7 @@ final class ResourceQueue {
 
   /** Returns whether no operation is running, waiting or recurring. */
   boolean isIdle() {
-    return !busy && delayed == 0 && waiting.isEmpty() && recurring.isEmpty();
+    return !busy && delayed.isEmpty() && waiting.isEmpty() && recurring.isEmpty();
   }
 
   private void enqueue(Entry entry) {

@@ -21,6 +21,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the local runner with simulated agents and a simulated clock. */
@@ -76,6 +77,12 @@ class OperationRunnerTest {
         new PerformOperation(new TransitionKey(++actions, 1, 0, "test"), term, "n1", request));
   }
 
+  private void dispatchDelayed(String task) {
+    var request = new OperationRequest("web", DUMMY, task, 0, "n1", Map.of(), Map.of(), 1, 5_000);
+    runner.perform(
+        new PerformOperation(new TransitionKey(++actions, 1, 0, "test"), 1, "n1", request));
+  }
+
   @Test
   void passesTermAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
@@ -96,6 +103,32 @@ class OperationRunnerTest {
     assertEquals("65", environment.get("OCF_RESKEY_CRM_meta_term"));
     assertEquals("3:7:0:c", environment.get("OCF_RESKEY_CRM_meta_transition_key"));
     assertEquals(List.of(request), reports.stream().map(r -> r.request()).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start, monitor", "start, stop", "promote, demote", "migrate_from, monitor"})
+  void rejectsDelayedActivationThatALaterOperationWouldOvertake(String delayed, String later) {
+    dispatchDelayed(delayed);
+    dispatch("web", later, 0, Map.of());
+    pending.get(0).accept(OperationResult.done(0));
+    advance(5_000);
+
+    assertEquals(List.of("web_" + later + "_0"), called);
+    assertEquals(
+        List.of(ExecutionStatus.INVALID, ExecutionStatus.DONE),
+        reports.stream().map(report -> report.result().status()).toList());
+  }
+
+  @Test
+  void notificationAndMonitorLeaveADelayedActivationAlone() {
+    dispatchDelayed("promote");
+    dispatch("web", "notify", 0, Map.of());
+    pending.get(0).accept(OperationResult.done(0));
+    dispatch("web", "monitor", 10_000, Map.of());
+    pending.get(1).accept(OperationResult.done(0));
+    advance(5_000);
+
+    assertEquals(List.of("web_notify_0", "web_monitor_10000", "web_promote_0"), called);
   }
 
   @Test
@@ -330,13 +363,13 @@ class OperationRunnerTest {
   @Test
   void runsDelayedOperationAfterOneThatStartedInTheMeantime() {
     OperationRequest delayed =
-        new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 500);
+        new OperationRequest("web", DUMMY, "stop", 0, "n1", Map.of(), Map.of(), 20_000, 500);
     runner.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", delayed));
-    dispatch("web", "stop", 0, Map.of());
+    dispatch("web", "monitor", 0, Map.of());
     advance(500);
-    assertEquals(List.of("web_stop_0"), called);
+    assertEquals(List.of("web_monitor_0"), called);
     answer(0);
-    assertEquals(List.of("web_stop_0", "web_start_0"), called);
+    assertEquals(List.of("web_monitor_0", "web_stop_0"), called);
   }
 
   /** The leader makes no decision while it waits for a result, and the delay can be hours. */

@@ -271,6 +271,31 @@ class HealthyQuorumTest {
     assertEquals(List.of(), cluster.actualState().drainViolations());
   }
 
+  /** The confirmation causes a probe, which must not release the start that is still waiting. */
+  @Test
+  void lateFencingConfirmationDoesNotDuplicateADelayedStart() throws Exception {
+    start(
+        3,
+        DEVICE
+            + "primitive db Dummy op start interval=0 start-delay=20s\n"
+            + "location home db 100: n2\nlocation second db 50: n3\n");
+    cluster.fencer().setConfirmDelay(15_000);
+    cluster.leader().service().ask(new Command.FenceNow("n2", "reboot"), reply -> {});
+    cluster.pass(3_100);
+    cluster.boot(cluster.machine("n2"));
+    cluster.pass(10_000);
+    Element banned = cluster.leader().state().cib().child("configuration").copy();
+    banned.child("constraints").child("rsc_location", "id", "home").set("score", "-INFINITY");
+    cluster
+        .leader()
+        .service()
+        .ask(new Command.ChangeConfiguration(null, banned, "t", "test"), reply -> {});
+    cluster.pass(120_000);
+
+    assertEquals(List.of(), cluster.actualState().drainViolations());
+    assertEquals(Set.of("n3"), cluster.actualState().nodesOf("db"));
+  }
+
   @Test
   void replacesLeaderThatCannotCommitBecauseItsDiskFails() throws Exception {
     start(3, DEVICE + DB_ON_N2);
