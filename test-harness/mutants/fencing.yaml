@@ -108,6 +108,16 @@
       find: 'released ? Mode.OFF : Mode.ENDING'
       replace: 'Mode.OFF'
 
+- name: witness-removal-ends-promise
+  safeguard: A member honors its promise until a heartbeat releases it, also on a return to two_node.
+  section: watchdog-fencing
+  witness: true
+  test: io.rulemaker.membership.WitnessWatchdogTest#uncommittedRemovalOfTheWitnessDoesNotEndAPromise
+  edits:
+    - class: io.rulemaker.membership.core.Watchdogs
+      find: 'released ? Mode.OFF : Mode.ENDING'
+      replace: 'released || canBothBeQuorate() ? Mode.OFF : Mode.ENDING'
+
 - name: uncommitted-loss-detection-used
   safeguard: >-
     Until its first commit, a new leader uses no longer a loss detection time than any recorded

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.fencing.watchdog.WatchdogState;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -143,6 +145,42 @@ class WitnessWatchdogTest {
     assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertEquals(List.of("b"), cluster.fenced.stream().map(it -> it.request().target()).toList());
     assertEquals(Set.of("a"), cluster.nodesOf("db"));
+  }
+
+  /** Only b stores the removal, so a still has the witness and relies on the promise of b. */
+  @Test
+  void uncommittedRemovalOfTheWitnessDoesNotEndAPromise() {
+    ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness("b"));
+    cluster.machine("a").diskWorks(false);
+    cluster.cut("b", "a");
+    removeWitness(cluster);
+    cluster.run(500);
+    cluster.cut("a", "b");
+    cluster.machine("a").powerOff();
+    cluster.machine("a").diskWorks(true);
+    cluster.machine("a").start();
+    cluster.run(60_000);
+
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void committedRemovalOfTheWitnessEndsThePromises() {
+    ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness("b"));
+    removeWitness(cluster);
+    cluster.settle();
+
+    for (var machine : cluster.virtual.machines()) {
+      assertEquals(
+          WatchdogState.NO_DEADLINE, machine.watchdog().load().orElseThrow().feedUntilMs());
+    }
+  }
+
+  private static void removeWitness(ScriptedCluster cluster) {
+    Element configuration = cluster.machine("a").disk().cib().child("configuration").copy();
+    configuration.findAll(each -> "witness".equals(each.get("name"))).forEach(Element::detach);
+    cluster.machine("a").ask(new Command.ChangeConfiguration(null, configuration, "t", "test"));
   }
 
   private static long waitForB(ScriptedCluster cluster) {

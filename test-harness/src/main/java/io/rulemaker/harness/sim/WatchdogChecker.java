@@ -121,11 +121,15 @@ final class WatchdogChecker implements Watcher {
             .isPresent();
     if (feedsForever
         && deadlinesMs.containsKey(node)
-        && !usesWatchdogs(cib)
+        && (!usesWatchdogs(cib) || lacksWitnessOfTwoNodes(cib))
         && !mayBeReleased(machine, cib)) {
       throw new InvariantViolation(
           node + " gave up its watchdog deadline before a leader released it");
     }
+  }
+
+  private boolean lacksWitnessOfTwoNodes(Element cib) {
+    return cluster.quorum().twoNode() && CibQueries.property(cib, "witness") == null;
   }
 
   private boolean isReleased(String node) {

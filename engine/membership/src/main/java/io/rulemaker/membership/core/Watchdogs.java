@@ -48,7 +48,7 @@ public final class Watchdogs {
   public void released(boolean byLeader) {
     // While watchdog fencing stays disabled, keep the release from an earlier leader. A new leader
     // cannot release this node until it has committed a CIB.
-    released = (byLeader || released) && !isReliedUpon();
+    released = (byLeader || released) && !isRequired();
   }
 
   /** Returns whether others may wait for a reset of this member. */
@@ -57,13 +57,14 @@ public final class Watchdogs {
   }
 
   public Mode mode() {
-    if (canBothBeQuorate()) {
-      return Mode.OFF;
-    }
-    if (isReliedUpon()) {
+    if (isRequired()) {
       return Mode.REQUIRED;
     }
     return released ? Mode.OFF : Mode.ENDING;
+  }
+
+  private boolean isRequired() {
+    return isReliedUpon() && !canBothBeQuorate();
   }
 
   /** Returns whether both members of a partitioned two-node cluster may have quorum. */

@@ -128,7 +128,7 @@ public final class WatchdogPromises {
     }
     boolean released =
         committed.isWrittenIn(term)
-            && control.controller().ignoresWatchdogs()
+            && (control.controller().ignoresWatchdogs() || watchdog.canBothBeQuorate())
             && quorum.members().names().stream()
                 .flatMap(committed::recordsOf)
                 .allMatch(stored -> stored.watchdog() == null);
