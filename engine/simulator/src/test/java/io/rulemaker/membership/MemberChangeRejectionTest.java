@@ -61,6 +61,21 @@ class MemberChangeRejectionTest {
     assertTrue(c.state().quorate(), cluster::describe);
   }
 
+  /** The watchdog wait for a keeps the witness a voter, so c does not have its vote yet. */
+  @Test
+  void keepsMemberThatQuorumNeedsWhileAThirdOneJoinsAPairWithAWitness() {
+    cluster = WatchdogClusters.twoWithWitness("a");
+    cluster.virtual.machine("a").watchdog().forceTimeout(60_000);
+    cluster.startAll();
+    cluster.settle();
+    done("a", add("c"));
+    cluster.machine("a").powerOff();
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.run(20_000);
+
+    assertRejected("b", new Command.RemoveMember("b"), "quorum requires both of [a, c]");
+  }
+
   @Test
   void addsNoMemberWhileUnfencedPeerMayHaveQuorum() {
     cluster = TwoNodesTest.two(false);

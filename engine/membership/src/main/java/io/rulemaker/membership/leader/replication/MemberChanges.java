@@ -145,8 +145,10 @@ public final class MemberChanges {
     remaining.remove(name);
     Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
     connected.remove(name);
-    if (quorum.counter().usesTwoNodeQuorum()
-        && !members.withMemberRemoving(name).isTwoNodeQuorum()
+    Members voting = members.withVotersPromoted(quorum.voters().settled());
+    if (members.twoNode()
+        && remaining.size() <= 2
+        && !voting.withMemberRemoving(name).isTwoNodeQuorum()
         && term.followers().has(name)
         && !connected.containsAll(remaining)) {
       return ("while '%1$s' shuts down, quorum requires both of %2$s, but one is disconnected;"
