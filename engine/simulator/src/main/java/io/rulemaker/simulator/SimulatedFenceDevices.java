@@ -8,13 +8,11 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.fencing.AgentHost;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -44,10 +42,7 @@ public final class SimulatedFenceDevices {
   private final RandomChoices random;
   private final Set<String> broken = new HashSet<>();
   private final Set<String> fenced = new HashSet<>();
-
-  /** The target of each fencing that has taken effect. */
-  private final List<String> history = new ArrayList<>();
-
+  private final List<Unfencing> unfencings = new ArrayList<>();
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
@@ -143,7 +138,7 @@ public final class SimulatedFenceDevices {
   /**
    * Switches the power of a machine. A request that has reached the switch takes effect even if the
    * agent is killed in the meantime. As the protocol assumes, an unfencing does not undo a later
-   * fencing if it has timed out, or if its fencer was killed or paused.
+   * fencing if it times out, or if its fencer is lost.
    */
   private void switchPower(
       String host,
@@ -161,36 +156,27 @@ public final class SimulatedFenceDevices {
       ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", spec.timeoutMs());
       cluster.time().after(leftMs, () -> whenDone.accept(killed));
     }
+    Unfencing unfencing = new Unfencing(cluster.machine(host).service(), target, timesOut);
+    if (action.equals("on")) {
+      unfencings.add(unfencing);
+    }
     Runnable effect =
         () -> {
-          ProcessOutcome outcome = apply(host, spec, action, target);
+          boolean superseded = action.equals("on") && !unfencings.remove(unfencing);
+          ProcessOutcome outcome = superseded ? exited(0, "") : apply(host, spec, action, target);
           if (!timesOut) {
             cluster.time().after(replyMs, () -> whenDone.accept(outcome));
           }
         };
-    long dueMs = cluster.time().nowMs() + switchMs;
-    int earlierFencings = Collections.frequency(history, target);
-    BooleanSupplier undoes =
-        () -> action.equals("on") && Collections.frequency(history, target) > earlierFencings;
-    Runnable inProcess =
-        () -> {
-          if (!undoes.getAsBoolean() || (!timesOut && cluster.time().nowMs() == dueMs)) {
-            effect.run();
-          } else if (!timesOut) {
-            whenDone.accept(exited(0, "")); // As if it had taken effect before the pause.
-          }
-        };
-    cluster
-        .time()
-        .after(
-            switchMs,
-            () -> {
-              if (usesReservations(spec) || undoes.getAsBoolean()) {
-                process.accept(inProcess);
-              } else {
-                effect.run();
-              }
-            });
+    cluster.time().after(switchMs, usesReservations(spec) ? () -> process.accept(effect) : effect);
+  }
+
+  /** An unfencing that has not taken effect yet. */
+  private record Unfencing(SimulatedService fencer, String target, boolean timesOut) {
+    /** Returns whether the node that fences the target has no way to wait for this unfencing. */
+    boolean isLostTo(SimulatedService other) {
+      return timesOut || !fencer.responds() || !other.sees(fencer.node());
+    }
   }
 
   private ProcessOutcome apply(String host, ProcessSpec spec, String action, String target) {
@@ -209,7 +195,8 @@ public final class SimulatedFenceDevices {
     }
     if (!action.equals("on")) {
       fenced.add(target);
-      history.add(target);
+      SimulatedService fencer = cluster.machine(host).service();
+      unfencings.removeIf(each -> each.target().equals(target) && each.isLostTo(fencer));
     }
     if (cutsPower) {
       cluster.switchPower(target, action);
