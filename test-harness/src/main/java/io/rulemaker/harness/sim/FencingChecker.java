@@ -35,6 +35,9 @@ final class FencingChecker implements Watcher {
   /** The last leader with quorum that has admitted each instance. */
   private final Map<String, SimulatedService> admitted = new HashMap<>();
 
+  /** The term in which it did. */
+  private final Map<String, Long> admissionTerms = new HashMap<>();
+
   /** The newest instance of each node when it was last fenced. */
   private final Map<String, SimulatedService> lastFenced = new HashMap<>();
 
@@ -56,7 +59,7 @@ final class FencingChecker implements Watcher {
 
   /**
    * A fencing. {@code wasAdmitted} is false for an instance that its leader cannot know: one that
-   * had only just started, or that only its two_node peer has admitted without a commit.
+   * had only just started, or that was admitted only in another term and without a commit.
    */
   private record Fencing(
       SimulatedService leader,
@@ -88,7 +91,8 @@ final class FencingChecker implements Watcher {
               fencer,
               action,
               target,
-              admitted.get(target.instance()) == fencer || isRecorded(target, fencer),
+              admissionTerms.getOrDefault(target.instance(), 0L) == action.term()
+                  || isRecorded(target, fencer),
               machine.isOn(),
               cluster.time().nowMs()));
     }
@@ -212,5 +216,6 @@ final class FencingChecker implements Watcher {
       }
     }
     instances.forEach(instance -> admitted.put(instance, leader));
+    instances.forEach(instance -> admissionTerms.put(instance, term));
   }
 }

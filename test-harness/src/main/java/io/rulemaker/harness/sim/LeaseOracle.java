@@ -22,6 +22,9 @@ final class LeaseOracle {
   /** The followers in the last heartbeat of each leader. */
   private final Map<SimulatedService, List<SimulatedService>> followers = new HashMap<>();
 
+  /** A step can act within one lease, and then adopt a shorter one. */
+  private final Map<SimulatedService, Long> leasesBeforeStepMs = new HashMap<>();
+
   private final Set<SimulatedService> leaving = new HashSet<>();
 
   void observe(SimulatedService sender, Message sent) {
@@ -41,11 +44,16 @@ final class LeaseOracle {
       followers.remove(sender); // The votes of a new election need no confirmation.
     } else if (sent instanceof MemberMessage.LeaveRequest) {
       leaving.add(sender);
+    } else if (sent instanceof MemberMessage.FencedInstance fenced) {
+      followers.computeIfPresent(
+          sender,
+          (leader, all) -> all.stream().filter(it -> !it.node().equals(fenced.node())).toList());
     }
   }
 
   void observe(SimulatedService leader, MemberInput input) {
     long leaseMs = leader.lossDetection().leaseMs();
+    leasesBeforeStepMs.put(leader, leaseMs);
     if (input instanceof MemberInput.MessageReceived received) {
       if (received.message() instanceof MemberMessage.HeartbeatResponse response
           && !response.recovering()) {
@@ -88,7 +96,9 @@ final class LeaseOracle {
 
   /** A committed change of the lease applies to earlier responses too, but not to the witness. */
   boolean supports(String voter, SimulatedService leader) {
-    long leaseMs = voter.startsWith(QuorumOracle.WITNESS) ? 0 : leader.lossDetection().leaseMs();
+    long longerMs =
+        Math.max(leader.lossDetection().leaseMs(), leasesBeforeStepMs.getOrDefault(leader, 0L));
+    long leaseMs = voter.startsWith(QuorumOracle.WITNESS) ? 0 : longerMs;
     return voter.equals(leader.node())
         || leader.machine().nowMs()
             <= supportedMs.getOrDefault(List.of(leader.node(), voter), 0L) + leaseMs;
