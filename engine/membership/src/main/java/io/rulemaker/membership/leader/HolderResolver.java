@@ -201,6 +201,9 @@ final class HolderResolver {
           && control.fences()
           && guard.contact(fencing.request().target()) == Contact.LOST) {
         holders.add(Holder.ofAnything(fencing.request().target(), Contact.LOST));
+      } else if (event instanceof Event.MembershipChanged change) {
+        // A restart erases what the last probe has found.
+        attempted.removeIf(holder -> change.joined().contains(holder.node()));
       }
     }
     boolean unblocked =
