@@ -99,9 +99,11 @@ final class DispatchChecker implements Watcher {
   /** Checks the orderings that the controller adds to those of the scheduler. */
   private void checkOrdering(SimulatedService leader, Effect.PerformOperation action) {
     OperationRequest request = action.request();
+    // A member whose disk was wiped can lead again in a term that no other member has seen.
     Predicate<Effect.PerformOperation> related =
         other ->
-            other.term() == action.term()
+            other.key().controller().equals(action.key().controller())
+                && other.term() == action.term()
                 && other.key().transition() == action.key().transition()
                 && isSameResource(other, action);
     if (request.probes() || request.is(Task.STOP)) {
