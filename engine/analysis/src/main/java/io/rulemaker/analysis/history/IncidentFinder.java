@@ -160,10 +160,14 @@ public final class IncidentFinder {
   }
 
   /** Returns whether an interruption belongs to a failure. */
-  private static boolean explains(TimelineEvent failure, BusyPeriod busy, Interruption found) {
+  private boolean explains(TimelineEvent failure, BusyPeriod busy, Interruption found) {
+    // The clock of the new host can date the recovery before the failure that the leader noticed.
+    RunPeriod run = outages.get(found);
+    boolean endedRun = run != null && run.noticedMs() == failure.atMs();
     return found.noticedMs() >= busy.fromMs() - QUIET_MS
         && found.noticedMs() <= busy.toMs()
-        && found.endMs() >= (found.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs());
+        && (endedRun
+            || found.endMs() >= (found.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs()));
   }
 
   /** Returns the outages noticed within a period that are long, or whose service is blocked. */

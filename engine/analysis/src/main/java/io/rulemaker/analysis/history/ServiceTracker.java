@@ -254,13 +254,18 @@ final class ServiceTracker {
     }
   }
 
-  /** Applies the result of an operation that ran during the given period. */
-  void operation(OperationRequest request, Observation seen, long fromMs, long toMs) {
+  /**
+   * Applies the result of an operation that ran during the given period.
+   *
+   * @param precedesLoss whether a node has been lost since the operation was decided
+   */
+  void operation(
+      OperationRequest request, Observation seen, boolean precedesLoss, long fromMs, long toMs) {
     // A migration follows the start on its source, even if the clock of its target is behind.
     long lagMs =
         request.is(Task.MIGRATE_FROM) ? Math.max(0, states.seenMs(sourceOf(request)) - toMs) : 0;
     if (!"stonith".equals(request.agent().standard())) {
-      serviceOperation(request, seen, fromMs + lagMs, toMs + lagMs);
+      serviceOperation(request, seen, precedesLoss, fromMs + lagMs, toMs + lagMs);
     }
   }
 
@@ -278,13 +283,13 @@ final class ServiceTracker {
   }
 
   private void serviceOperation(
-      OperationRequest request, Observation seen, long fromMs, long toMs) {
+      OperationRequest request, Observation seen, boolean precedesLoss, long fromMs, long toMs) {
     Instance service = Observation.serviceOf(request.resource(), request.node());
     Instance promoted = Observation.promotedOf(request.resource(), request.node());
     if (request.is(Task.START)) {
-      starting(service, request.meta().get("clone_max"), fromMs);
+      starting(service, request.meta().get("clone_max"), precedesLoss, fromMs);
     } else if (request.is(Task.PROMOTE)) {
-      starting(promoted, request.meta().get("promoted_max"), fromMs);
+      starting(promoted, request.meta().get("promoted_max"), precedesLoss, fromMs);
     } else if (request.is(Task.MIGRATE_FROM)) {
       states.held(service);
       states.unknown(sourceOf(request), seen.service() == RUNNING ? toMs : fromMs, toMs);
@@ -309,12 +314,13 @@ final class ServiceTracker {
    *
    * @param limit how many instances the exclusion check allows; null for one
    */
-  private void starting(Instance instance, String limit, long atMs) {
+  private void starting(Instance instance, String limit, boolean precedesLoss, long atMs) {
     String service = instance.service();
-    // Nothing is known about the other instances at a time during a gap.
-    if (atMs >= gapEndMs) {
+    boolean exclusive = Integers.parse(limit, 1) <= 1;
+    // Nothing is known about the other instances during a gap, or before a loss was noticed.
+    if (atMs >= gapEndMs && (exclusive || !precedesLoss)) {
       states.stopped(instance, atMs, atMs); // The stop may be implied, as on a restarted guest.
-      if (Integers.parse(limit, 1) <= 1
+      if (exclusive
           && states.activeOf(service).stream()
               .allMatch(it -> !states.isRunning(it) && it.resource().equals(instance.resource()))) {
         states.down(service, atMs);

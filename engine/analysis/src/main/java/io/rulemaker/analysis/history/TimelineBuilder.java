@@ -64,6 +64,13 @@ public final class TimelineBuilder {
   private long toMs;
   private long term = -1;
 
+  /**
+   * The numbers of the leader's latest transition, and of its latest one before a node was lost.
+   */
+  private long transition;
+
+  private long transitionAtLoss;
+
   private boolean quorate = true;
   private volatile long detectionMs;
 
@@ -114,7 +121,7 @@ public final class TimelineBuilder {
     } else if (line instanceof Recording.StepTaken step) {
       step.events().forEach(event -> take(step.atMs(), event));
       for (Recording.Decided decision : step.decisions()) {
-        decided(step.atMs(), decision.causes(), decision.summary());
+        decided(step.atMs(), decision.transition(), decision.causes(), decision.summary());
         GraphXml.read(decision.graph()).actions().stream()
             .filter(action -> action.is(Task.STONITH))
             .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
@@ -151,7 +158,7 @@ public final class TimelineBuilder {
     if (message instanceof Event event) {
       take(atMs, event);
     } else if (message instanceof Effect.Decided decision) {
-      decided(atMs, decision.causes(), decision.summary());
+      decided(atMs, decision.transition(), decision.causes(), decision.summary());
     } else if (message instanceof Effect.FenceNode fenceRequest) {
       fencingStartsMs.putIfAbsent(fenceRequest.request().target(), atMs);
     } else if (message instanceof Effect.Note note) {
@@ -166,9 +173,11 @@ public final class TimelineBuilder {
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
+      transitionAtLoss = 0;
       String leader = beginning.controller().node();
       addEvent(atMs, Kind.NEWS, Code.LEADER_ELECTED, "", leader + " became the leader");
     }
+    transition = beginning.transitions();
     services.unobserved(gapMs, atMs, beginning.holders());
     configured(atMs, beginning.cib().child("configuration"));
     // A new leader's CIB has states only for absent members; the others join in its first step.
@@ -255,7 +264,7 @@ public final class TimelineBuilder {
       configured(atMs, change.configuration());
       services.detectOutages(atMs);
     } else if (event instanceof Event.OperationFinished end) {
-      operation(atMs, end.request(), end.result());
+      operation(atMs, end.key().transition(), end.request(), end.result());
     } else if (event instanceof Event.FencingFinished end) {
       fencingFinished(atMs, end);
     } else if (event instanceof Event.HoldersChanged change) {
@@ -270,6 +279,7 @@ public final class TimelineBuilder {
     for (String node : change.lost()) {
       addEvent(atMs, Kind.FAILURE, Code.NODE_LOST, node, node + " was lost");
       services.absent(node, Cause.LOST, contactMs, atMs);
+      transitionAtLoss = transition;
     }
     for (String node : change.joined()) {
       addEvent(atMs, Kind.NEWS, Code.NODE_JOINED, node, node + " joined");
@@ -310,7 +320,8 @@ public final class TimelineBuilder {
     }
   }
 
-  private void operation(long atMs, OperationRequest request, OperationResult result) {
+  private void operation(
+      long atMs, long decidedIn, OperationRequest request, OperationResult result) {
     if (result.status() == ExecutionStatus.CANCELLED
         || result.wasUndelivered()
         || result.wasOnlyScheduled()) {
@@ -335,7 +346,7 @@ public final class TimelineBuilder {
       return;
     }
     if (result.status() != ExecutionStatus.INVALID) {
-      services.operation(request, seen, beganMs, endedMs);
+      services.operation(request, seen, decidedIn <= transitionAtLoss, beganMs, endedMs);
     } else if (!result.wasUndelivered()) {
       services.rejected(request, atMs);
     }
@@ -373,7 +384,8 @@ public final class TimelineBuilder {
     return what + (result.exitReason().isEmpty() ? "" : " (" + result.exitReason() + ")");
   }
 
-  private void decided(long atMs, List<String> causes, List<String> summary) {
+  private void decided(long atMs, long number, List<String> causes, List<String> summary) {
+    transition = number;
     extendTo(atMs);
     if (!summary.isEmpty()) {
       List<String> lines =

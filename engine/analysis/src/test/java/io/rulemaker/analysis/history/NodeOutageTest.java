@@ -3,11 +3,14 @@ package io.rulemaker.analysis.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident.Interruption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what is reported when a node is lost, shuts down or has no quorum. */
 class NodeOutageTest extends TimelineScript {
@@ -193,6 +196,31 @@ class NodeOutageTest extends TimelineScript {
 
     assertEquals(List.of(), outages());
     assertEquals(web("s1", "s2", 59_000, 60_000, 61_000), unknown());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {59_100, 59_500, 59_900})
+  void reportsNoOutageIfStartOfCloneIsReportedAfterFencingOfAnotherInstance(long startedMs) {
+    webRunsOn("s1");
+    decision(59_000, "web was cloned");
+    loss(60_000, "s1");
+    fence(62_000, "s1");
+    OperationResult late = OperationResult.done(0).endedAt(BEGIN_MS + startedMs);
+    report(63_000, "start", "web", "s2", Map.of("clone_max", "3"), late);
+
+    assertEquals(List.of(), outages());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"59100, 1", "59900, 1", "59500, 3"})
+  void reportsFailoverThatClockOfNewHostDatesBeforeTheLoss(long startedMs, String cloneMax) {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    fence(60_500, "s1");
+    OperationResult early = OperationResult.done(0).endedAt(BEGIN_MS + startedMs);
+    report(61_000, "start", "web", "s2", Map.of("clone_max", cloneMax), early);
+
+    assertEquals(web("s1", "s2", 59_000, startedMs, startedMs), outages());
   }
 
   @Test
