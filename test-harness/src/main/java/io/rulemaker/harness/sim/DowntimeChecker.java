@@ -20,8 +20,10 @@ import io.rulemaker.simulator.SimulatedMachine;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ final class DowntimeChecker {
   private final boolean fencing;
   private final TreeSet<Long> segmentsMs = new TreeSet<>();
   private final TreeSet<Long> confirmedMs = new TreeSet<>();
+  private final Set<Long> recordedTerms = new HashSet<>();
 
   /** Whether the recorded leader had quorum, over time. */
   private final TreeMap<Long, Boolean> quorate = new TreeMap<>();
@@ -120,6 +123,7 @@ final class DowntimeChecker {
       builder.take(line);
       if (line instanceof Recording.SegmentBegun segment) {
         segmentsMs.add(segment.atMs());
+        recordedTerms.add(segment.controller().term());
         quorate.put(segment.atMs(), Booleans.isTrue(segment.cib().get("have-quorum")));
       } else if (line instanceof Recording.StepTaken step) {
         step.events().forEach(event -> recordQuorum(step.atMs(), event));
@@ -239,6 +243,7 @@ final class DowntimeChecker {
     List<Period> next = truth.periods(name, null, outage.toMs(), endMs);
     return next.size() > 1
         && next.get(1).state() == UP
+        && truth.recoveryTerm(name, outage).map(recordedTerms::contains).orElse(true)
         && wasObserved(outage.toMs() - skewMs, next.get(1).fromMs() + toleranceMs());
   }
 

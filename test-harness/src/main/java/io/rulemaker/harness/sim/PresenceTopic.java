@@ -1,5 +1,6 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.Endpoint;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
@@ -29,6 +30,9 @@ final class PresenceTopic implements Watcher {
   /** Identifies the current boot of each machine. */
   private final Map<SimulatedMachine, Long> boots = new HashMap<>();
 
+  private long lastMemberWriteMs;
+  private long reconnectDeadlineMs;
+
   private record Entry(Presence presence, long stampMs, long executorsStampMs) {}
 
   PresenceTopic(VirtualCluster cluster) {
@@ -38,6 +42,22 @@ final class PresenceTopic implements Watcher {
   @Override
   public void poweredOff(String node) {
     boots.keySet().removeIf(machine -> machine.name().equals(node));
+  }
+
+  /**
+   * Returns until when silent nodes stay in the views, in ms. The topic cannot distinguish the
+   * isolation of all members from an outage of the brokers.
+   */
+  long reconnectDeadlineMs() {
+    return Math.max(reconnectDeadlineMs, cluster.network().reconnectDeadlineMs());
+  }
+
+  private void recordMemberWrite(LossDetection timeout) {
+    long nowMs = cluster.time().nowMs();
+    if (lastMemberWriteMs > 0 && nowMs - lastMemberWriteMs > timeout.ms() / 2) {
+      reconnectDeadlineMs = nowMs + timeout.reconnectMs();
+    }
+    lastMemberWriteMs = nowMs;
   }
 
   ViewTracker newClient(Endpoint end) {
@@ -161,6 +181,9 @@ final class PresenceTopic implements Watcher {
 
     private void write(boolean leaving) {
       writtenMs = machine.nowMs();
+      if (machine.votes()) {
+        recordMemberWrite(new LossDetection(lossDetectionMs()));
+      }
       long rank = joining ? -1 : ownTracker().rank(self.machine());
       Map<String, String> duplicates = new HashMap<>(members.duplicates());
       duplicates.putAll(executors.duplicates());

@@ -173,18 +173,19 @@ class SafetyChecker implements Watcher {
       actualState.servicesOn(node).stream()
           .filter(
               resource ->
-                  UnmanagedResources.isUnmanaged(cib, resource, node, possibleHolders(resource)))
+                  UnmanagedResources.isUnmanaged(
+                      cib, resource, node, possibleHolders(cib, resource)))
           .forEach(unmanagedAtShutdown.computeIfAbsent(node, name -> new TreeSet<>())::add);
     }
   }
 
   /**
-   * Returns the nodes that run a resource, that started it and lost power without being fenced, or
+   * Returns the nodes that run a resource, that started it and are lost without a known fencing, or
    * to which its unfinished live migration leads.
    */
-  private Set<String> possibleHolders(String resource) {
+  private Set<String> possibleHolders(Element cib, String resource) {
     Set<String> nodes = new TreeSet<>(lastStartedOn.getOrDefault(resource, Set.of()));
-    nodes.retainAll(unconfirmed);
+    nodes.removeIf(node -> !unconfirmed.contains(node) && !NodeState.of(cib, node).isLost());
     nodes.addAll(actualState.nodesOf(resource));
     Optional.ofNullable(migrationTargets.get(resource)).ifPresent(nodes::add);
     return nodes;

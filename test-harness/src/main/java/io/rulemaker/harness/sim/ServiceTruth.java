@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,6 +81,12 @@ final class ServiceTruth implements Watcher {
   /** For each resource, the times at which an instance started while another was unreleased. */
   private final Map<String, Set<Long>> overlappingStartsMs = new HashMap<>();
 
+  /** The term of the last start that a node accepted, by resource and node. */
+  private final Map<List<String>, Long> acceptedStartTerms = new HashMap<>();
+
+  /** For each resource, the term of the start that began at each time. */
+  private final Map<String, Map<Long, Long>> startTerms = new HashMap<>();
+
   private long lossDetectionAtPowerOffMs;
 
   ServiceTruth(VirtualCluster cluster) {
@@ -102,11 +109,28 @@ final class ServiceTruth implements Watcher {
     if (request.is(Task.START)) {
       startedInstances.put(List.of(name(request), node), request.resource());
       recordCloneStart(node, request);
+      startTerms
+          .computeIfAbsent(name(request), key -> new HashMap<>())
+          .put(cluster.time().nowMs(), acceptedStartTerms.get(List.of(name(request), node)));
     }
     if (request.is(Task.MIGRATE_FROM)) {
       set(name(request), request.meta().get("migrate_source"), State.EITHER);
       recordOverlappingStart(request); // Like Dummy, the agent starts a service that was down.
     }
+  }
+
+  @Override
+  public void wanted(String node, MemberOutput output) {
+    if (output instanceof MemberOutput.Perform perform
+        && perform.action().request().is(Task.START)) {
+      acceptedStartTerms.put(
+          List.of(name(perform.action().request()), node), perform.action().term());
+    }
+  }
+
+  /** Returns the term of the leader whose start ended an outage; empty if no start ended it. */
+  Optional<Long> recoveryTerm(String service, Period outage) {
+    return Optional.ofNullable(startTerms.getOrDefault(service, Map.of()).get(outage.toMs()));
   }
 
   private void recordCloneStart(String node, OperationRequest request) {
@@ -228,7 +252,7 @@ final class ServiceTruth implements Watcher {
    * Returns whether a node is an executor that can send but not receive, or whose messages are
    * held. It reports nothing, yet the simulated network keeps it in the members' views.
    */
-  private boolean cannotReport(String node) {
+  boolean cannotReport(String node) {
     return cluster.executors().stream().anyMatch(each -> each.name().equals(node))
         && (cluster.network().delivery().isSuspended(node)
             || cluster.machines().stream().anyMatch(member -> canOnlySend(node, member.name())));

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * One simulation run: a cluster starts, faults are injected and cleared, and the cluster converges.
@@ -117,7 +118,9 @@ public final class SimulationRun {
       cluster.watch(new WatchdogChecker(cluster));
     }
     downtime.start();
-    new StatusChecker(cluster, truth, options.random("status")).start();
+    LongSupplier reconnectDeadlineMs =
+        brokers == null ? cluster.network()::reconnectDeadlineMs : brokers::reconnectDeadlineMs;
+    new StatusChecker(cluster, truth, reconnectDeadlineMs, options.random("status")).start();
   }
 
   /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */

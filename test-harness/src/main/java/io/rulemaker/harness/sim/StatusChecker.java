@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,7 +40,15 @@ final class StatusChecker {
   private final ServiceTruth truth;
   private final RandomChoices random;
 
-  StatusChecker(VirtualCluster cluster, ServiceTruth truth, RandomChoices random) {
+  /** Until when a silent node stays in the views after an outage of the brokers, in ms. */
+  private final LongSupplier reconnectDeadlineMs;
+
+  StatusChecker(
+      VirtualCluster cluster,
+      ServiceTruth truth,
+      LongSupplier reconnectDeadlineMs,
+      RandomChoices random) {
+    this.reconnectDeadlineMs = reconnectDeadlineMs;
     this.cluster = cluster;
     this.truth = truth;
     this.random = random;
@@ -81,7 +90,7 @@ final class StatusChecker {
   private void check(StatusView view, long askedMs) {
     Reply.State state = view.state();
     long sinceMs = askedMs - lagMs();
-    if (cluster.network().reconnectDeadlineMs() > sinceMs && hasUndetectedLoss(state)) {
+    if (reconnectDeadlineMs.getAsLong() > sinceMs && hasUndetectedLoss(state)) {
       return; // After a broker outage, a node is lost only once it has had time to reconnect.
     }
     Set<String> active = new TreeSet<>();
@@ -125,7 +134,9 @@ final class StatusChecker {
   }
 
   private void requireActive(Reply.State state, String service, String node, long sinceMs) {
-    if (was(DOWN, service, node, sinceMs) && (state.settled() || isOff(node, sinceMs))) {
+    if (was(DOWN, service, node, sinceMs)
+        && (state.settled() || isOff(node, sinceMs))
+        && !truth.cannotReport(node)) {
       throw violation(state, "status shows " + service + " on " + node + ", where it is down");
     }
   }
