@@ -9,6 +9,8 @@ import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a removed member that returns and follows a member that has missed the removal. */
 class RemovedMemberTest {
@@ -41,6 +43,32 @@ class RemovedMemberTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster::describe);
     assertEquals(List.of(), cluster.fenced);
     assertEquals(Set.of(), Holder.read(outdated.state().cib(), Holder.REPORTED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, clean", "false, unclean"})
+  void exitsCleanlyOnlyIfItsPreviousInstanceLeftNothingRunning(boolean rebooted, String exit) {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    Machine removed = cluster.machine(cluster.nodesOf("db").iterator().next());
+    Machine other = cluster.machine(removed.name.equals("a") ? "b" : "a");
+    cluster.fencingWorks(false);
+    cluster.setProperty("maintenance-mode", "true");
+    if (rebooted) {
+      removed.powerOff();
+    } else {
+      removed.kill();
+    }
+    cluster.run(20_000);
+    assertInstanceOf(Reply.Done.class, other.answer(new Command.ConfirmDown(removed.name)));
+    cluster.run(5_000);
+    assertInstanceOf(Reply.Done.class, other.answer(new Command.RemoveMember(removed.name)));
+    cluster.run(10_000);
+
+    removed.start();
+    cluster.run(10_000);
+
+    assertEquals(!rebooted, removed.running().contains("db"));
+    assertEquals(exit + ": this node is no longer a member", removed.left);
   }
 
   @Test

@@ -111,9 +111,9 @@ public final class LocalActions {
 
   /**
    * Returns whether no leader can have started a resource on this node: the node has never received
-   * the cluster status and has no pending actions.
+   * the cluster status, has no pending actions, and has inherited no resources.
    */
   public boolean runsNothing() {
-    return replica.term() == 0 && pendingKeys.isEmpty();
+    return replica.term() == 0 && pendingKeys.isEmpty() && holdings.all().isEmpty();
   }
 }
