@@ -196,10 +196,27 @@ final class CommitChecker implements Watcher {
     return (stored.hasJointQuorum(copies.cib())
             || (stored.isLeavingTwoNode(copies.cib())
                 && stored.hasQuorumOfPreviousVoters(copies.cib()))
+            || (hasEnteredTwoNode(copies.cib())
+                && voters.voterSets(copies.cib()).get(0).stream().anyMatch(hasStored))
             || !new QuorumOracle(cluster, hasStored.or(copies.onDisk()::contains).negate())
                 .hasJointQuorum(copies.cib()))
         && copies.rivals().stream()
             .allMatch(each -> copies.receivedBy().contains(each.node()) || !active.contains(each));
+  }
+
+  /**
+   * Returns whether a CIB's change to two voters is committed, so that every quorum needs one of
+   * them.
+   */
+  private boolean hasEnteredTwoNode(Element cib) {
+    return voters.isTwoNode(cib)
+        && !voters.isLeavingTwoNode(cib)
+        && versions.values().stream()
+            .filter(each -> voters.voterSets(each.cib()).equals(voters.voterSets(cib)))
+            .anyMatch(
+                each ->
+                    new QuorumOracle(cluster, each.storedBy()::contains)
+                        .hasJointQuorum(each.cib()));
   }
 
   /** Checks that the change with the given marker is committed. */

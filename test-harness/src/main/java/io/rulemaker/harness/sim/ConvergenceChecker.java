@@ -109,6 +109,7 @@ final class ConvergenceChecker {
                 this::findRestriction,
                 () -> findFailedStop(states.get(0).cib()),
                 () -> findBlockingFailure(leading().cib()),
+                this::findHeldFencing,
                 this::findMisplacedResource,
                 this::findRunningOrphan,
                 this::findPossibleHolder)
@@ -246,6 +247,13 @@ final class ConvergenceChecker {
 
   private Element section(String name) {
     return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
+  }
+
+  private String findHeldFencing() {
+    return leading().notes().stream()
+        .filter(note -> note.contains("is not fenced again"))
+        .findFirst()
+        .orElse(null);
   }
 
   private String findRestriction() {

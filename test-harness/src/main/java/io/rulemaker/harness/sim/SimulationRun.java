@@ -169,7 +169,7 @@ public final class SimulationRun {
       randomFaults.record("broker outages");
     }
     new BrokerOutages(cluster, options.random("outages"))
-        .runOnHealthyCluster(cib, restart -> awaitConvergence("after a broker outage", restart));
+        .runOnHealthyCluster(cib, this::awaitRecoveryFromBrokerOutage);
     TicketFaults tickets = new TicketFaults(cluster, randomFaults, options.random("tickets"));
     injectFaults(tickets, options.random("plan"));
     operator.beginRepair(new ConfigurationRepair(cluster, cib));
@@ -181,6 +181,18 @@ public final class SimulationRun {
     downtime.inspect();
     runRaces(options.random("race"));
     runDrill(options.random("drill"));
+  }
+
+  /** The resources of a node fail if it fences itself from its storage, and need a cleanup. */
+  private void awaitRecoveryFromBrokerOutage(Runnable restart) {
+    awaitConvergence(
+        "after a broker outage",
+        () -> {
+          restart.run();
+          if (options.fencesStorage() && safety.counts().fencings > 0) {
+            operator.followStatus();
+          }
+        });
   }
 
   private void start() {
