@@ -109,7 +109,7 @@ final class ConvergenceChecker {
                 this::findRestriction,
                 () -> findFailedStop(states.get(0).cib()),
                 () -> findBlockingFailure(leading().cib()),
-                this::findHeldFencing,
+                () -> findHeldFencing(leading()),
                 this::findMisplacedResource,
                 this::findRunningOrphan,
                 this::findPossibleHolder)
@@ -249,8 +249,9 @@ final class ConvergenceChecker {
     return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
   }
 
-  private String findHeldFencing() {
-    return leading().notes().stream()
+  /** Returns the note about a fencing that is held back, which begins with the node; or null. */
+  static String findHeldFencing(Reply.State state) {
+    return state.notes().stream()
         .filter(note -> note.contains("is not fenced again"))
         .findFirst()
         .orElse(null);

@@ -48,6 +48,7 @@ final class SimulatedOperator {
   private int loads;
   private SimulatedMachine spared;
   private ConfigurationRepair repair;
+  private String lastHeldFencing;
 
   /**
    * A change that one member of a two-node cluster acknowledged without the other member.
@@ -336,9 +337,19 @@ final class SimulatedOperator {
               || ConvergenceChecker.findFailedStop(state.cib()) != null) {
             cleanUp(true);
           }
+          fenceIfCleanupFailed(ConvergenceChecker.findHeldFencing(state));
           status.uncertainty().holders().forEach(this::followRemedy);
           PolicyRecord.of(state.cib()).disabled().forEach(each -> enableIfSound(each.file()));
         });
+  }
+
+  /** Follows the second remedy for a fencing that is held back, if the first has not helped. */
+  private void fenceIfCleanupFailed(String heldFencing) {
+    if (heldFencing != null && heldFencing.equals(lastHeldFencing)) {
+      String node = heldFencing.substring(0, heldFencing.indexOf(' '));
+      ask("fence " + node, new Command.FenceNow(node, "reboot"), reply -> {});
+    }
+    lastHeldFencing = heldFencing;
   }
 
   /** Enables a library policy that an injected failure has disabled, so that its bans end. */
