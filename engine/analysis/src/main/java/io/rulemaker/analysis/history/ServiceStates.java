@@ -73,6 +73,20 @@ final class ServiceStates {
     /** Reverts {@link #down}, except for what was verified. */
     void retractDown() {
       downMs = verifiedDownMs;
+      prolongUnobserved();
+    }
+
+    void retractDownSince(long sinceMs) {
+      if (downSinceMs() >= sinceMs) {
+        prolongUnobserved();
+      }
+      if (downMs >= sinceMs) {
+        downMs = ONGOING;
+        verifiedDownMs = ONGOING;
+      }
+    }
+
+    private void prolongUnobserved() {
       if (!unobserved.isEmpty()) {
         unobserved.add(new Unobserved(unobserved.remove(unobserved.size() - 1).fromMs(), ONGOING));
       }
@@ -316,6 +330,11 @@ final class ServiceStates {
     runsOf(service)
         .filter(run -> run.downMs > lastBeginMs && assumed.test(run.downMs))
         .forEach(Run::retractDown);
+  }
+
+  /** Reverts each {@link #down} since the given time, even if it was verified. */
+  void retractDownSince(String service, long sinceMs) {
+    runsOf(service).forEach(run -> run.retractDownSince(sinceMs));
   }
 
   /**

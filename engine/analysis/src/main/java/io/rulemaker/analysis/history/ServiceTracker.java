@@ -36,6 +36,9 @@ final class ServiceTracker {
   /** The nodes that may be running anything, because they have not reported since a gap. */
   private final Set<String> unreported = new HashSet<>();
 
+  /** The nodes whose state has been observed since the last gap. */
+  private final Set<String> observed = new HashSet<>();
+
   /** The nodes without a vote. They report only to a leader that has quorum. */
   private final Set<String> executors = new HashSet<>();
 
@@ -105,6 +108,7 @@ final class ServiceTracker {
     absences.clear();
     firstLostMs.clear();
     unreported.clear();
+    observed.clear();
     awaitingQuorum.clear();
     for (Holder holder : holders) {
       if (holder.resource() == null) {
@@ -193,6 +197,9 @@ final class ServiceTracker {
       states.unobservedSince(contactMs);
     }
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
+    if (cause != Cause.LEFT || !unreported.contains(node)) {
+      observed.add(node);
+    }
     if (cause == Cause.LOST) {
       firstLostMs.putIfAbsent(node, contactMs);
     } else {
@@ -215,11 +222,15 @@ final class ServiceTracker {
 
   /** Records that a node has joined. It may have restarted before its absence was noticed. */
   void joined(String node, List<Holder> holders, long contactMs, long atMs) {
+    List<Instance> held =
+        instancesOf(holders).stream().filter(each -> each.node().equals(node)).toList();
     if (isAssumedDown(node)) {
-      instancesOf(holders).stream()
-          .filter(each -> each.node().equals(node))
-          .forEach(each -> retractAssumedOutage(each, atMs));
+      held.forEach(each -> retractAssumedOutage(each, atMs));
+    } else if (gapEndMs > 0 && !observed.contains(node)) {
+      // The cluster may have counted it as down without proof, as startup-fencing=false requests.
+      held.forEach(each -> states.retractDownSince(each.service(), gapEndMs));
     }
+    observed.add(node);
     absences.remove(node);
     unreported.remove(node);
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
@@ -231,6 +242,7 @@ final class ServiceTracker {
    * each resource, so it cannot show that a service was down.
    */
   void restore(NodeState nodeState, long atMs) {
+    observed.add(nodeState.name());
     for (OperationHistory history : nodeState.histories()) {
       if (!"stonith".equals(history.agent().agentClass())) {
         Observation.Recorded last = Observation.ofHistory(history);

@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -257,6 +258,31 @@ class RecordingGapTest extends TimelineScript {
 
     assertEquals(List.of(), outages());
     assertEquals(web("s1", "s1", 59_000, 60_000, 91_000), unknown());
+  }
+
+  /** With startup-fencing=false, a new leader does not wait for a node that it has never seen. */
+  @ParameterizedTest
+  @CsvSource({"s3, false", "x1, false", "x1, true"})
+  void reportsNoOutageIfUnseenNodeJoinsAsHolder(String node, boolean startedElsewhere) {
+    webRunsOn("s1");
+    if (node.equals("x1")) {
+      newLeader(60_000, Holder.ofAnything(node, Holder.Contact.AWAITED));
+      join(60_000, "s1");
+      leave(70_000, node);
+    } else {
+      newLeader(60_000);
+      join(60_000, "s1");
+    }
+    if (startedElsewhere) {
+      operation(85_000, "start", "web", "s1", 0, 100);
+    }
+    advanceTo(89_000);
+    assertEquals(1, outages().size());
+
+    join(90_000, node, holder(node));
+    operation(91_000, "probe", "web", node, 0, 10);
+
+    assertEquals(List.of(), outages());
   }
 
   @Test
