@@ -238,11 +238,12 @@ final class DowntimeChecker {
     }
   }
 
-  /** Returns whether the member observed the operation that ended a real outage. */
+  /** Returns whether the member observed an operation that ended a real outage and proves it. */
   private boolean sawRecovery(String name, Period outage, long endMs) {
     List<Period> next = truth.periods(name, null, outage.toMs(), endMs);
     return next.size() > 1
         && next.get(1).state() == UP
+        && !truth.wasUnverifiable(name, outage)
         && truth.recoveryTerm(name, outage).map(recordedTerms::contains).orElse(true)
         && wasObserved(outage.toMs() - skewMs, next.get(1).fromMs() + toleranceMs());
   }
