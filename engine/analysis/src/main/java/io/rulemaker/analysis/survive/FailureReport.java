@@ -17,6 +17,8 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -272,6 +274,9 @@ public final class FailureReport {
       FailureSimulation simulation = new FailureSimulation(now, durations);
       Map<String, Set<String>> after =
           simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
+      if (watchdogsResetMembers(document)) {
+        after.values().forEach(nodes -> nodes.removeAll(votes.nodes()));
+      }
       if (!affected.addAll(parts.on(simulation.fenced()))) {
         FailureForecast forecast =
             consequences.of(failure, simulation, parts.services(affected), after);
@@ -281,6 +286,13 @@ public final class FailureReport {
             : forecast.withCauses(Explainer.of(document, policies, now).outageCauses(stopped));
       }
     }
+  }
+
+  /** A member that keeps resources without quorum is reset, even under {@code freeze} (L-32). */
+  private boolean watchdogsResetMembers(Element afterFailure) {
+    return "0".equals(afterFailure.get("have-quorum"))
+        && cluster.options().haveWatchdog
+        && new WatchdogOptions(ClusterProperties.of(cib, now)::value).isActive();
   }
 
   /**

@@ -18,6 +18,8 @@ import io.rulemaker.scheduler.request.Unfencing;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureReportTest {
   private static final String NODES =
@@ -89,6 +91,27 @@ class FailureReportTest {
     FailureReport report = report(FENCED);
     FailureForecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
     assertEquals(List.of("web"), pair.stopped());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "freeze, 0, false",
+    "freeze, -1, true",
+    "freeze, 30s, true",
+    "ignore, -1, false",
+  })
+  void watchdogResetsMemberThatKeepsServicesWithoutQuorum(String policy, String wait, boolean reset)
+      throws CibException {
+    String text =
+        FENCED
+            + "location l web 100: n3\nproperty no-quorum-policy=%s stonith-watchdog-timeout=%s\n"
+                .formatted(policy, wait);
+    FailureReport report = report(text);
+
+    assertEquals(List.of(), of(report.singles(), "node n1 loses power").stopped());
+    assertEquals(
+        reset ? List.of("web") : List.of(),
+        of(report.pairs(), "node n1 loses power, and node n2 loses power").stopped());
   }
 
   @Test
