@@ -76,6 +76,9 @@ final class HolderResolver {
   /** The holders that a probe has just found. If a monitor disagrees, no probe can settle that. */
   private final Set<Holder> found = new HashSet<>();
 
+  /** The instances that have been probed or stopped since quorum was lost. */
+  private final Set<Holder> checkedWithoutQuorum = new HashSet<>();
+
   private Set<Holder> reported;
 
   /** The decision whose transition has ended; null while one is running. */
@@ -143,6 +146,7 @@ final class HolderResolver {
     if (Holdings.determinesState(request)) {
       disowned.remove(holder);
       found.remove(holder);
+      checkedWithoutQuorum.add(holder);
     }
     // The result of the action shows the state of the instance, unless the action is refused.
     if (overlooked.containsKey(holder)
@@ -178,6 +182,9 @@ final class HolderResolver {
 
   /** Does the work that is due, and returns whether the controller must learn of a change. */
   boolean advance() {
+    if (term.quorate()) {
+      checkedWithoutQuorum.clear();
+    }
     if (term.guard().isLeaseInDoubt() || control.controller().decides()) {
       return false;
     }
@@ -367,7 +374,12 @@ final class HolderResolver {
     return guard.isHeld(holder)
         && hold.agent() != null
         && (!dispatcher.mayStillArrive(holder)
-            || !(term.quorate() || hasHistory(holder.node(), hold.resource())));
+            || !(term.quorate() || wasCheckedWithoutQuorum(holder)));
+  }
+
+  /** An older history can precede the arrival, and a cleared one has lost the result. */
+  private boolean wasCheckedWithoutQuorum(Holder holder) {
+    return checkedWithoutQuorum.contains(holder) && hasHistory(holder.node(), holder.resource());
   }
 
   /** A node remembers the parameters of everything that it holds. */
@@ -445,6 +457,7 @@ final class HolderResolver {
           "'%s' is no longer tracked on %s, and is not stopped: it was deleted or renamed in maintenance mode, and its history was cleared"
               .formatted(request.resource(), request.node()));
     }
+    checkedWithoutQuorum.add(Holder.connected(request.node(), request.resource()));
     // Transitions are numbered from 1, so this key is not that of a scheduled action.
     String controller = control.controller().identity().id();
     TransitionKey key = new TransitionKey(++probes, 0, ExitCode.NOT_RUNNING, controller);
