@@ -52,6 +52,7 @@ public final class Questions {
     Stream.of(
             "OnFailSetting",
             "RecordedFailure",
+            "RecurringFailure",
             "LostNode",
             "PromotionShape",
             "MigrationCandidate",

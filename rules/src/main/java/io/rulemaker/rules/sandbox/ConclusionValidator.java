@@ -34,6 +34,8 @@ final class ConclusionValidator {
           "FailCountObsolete",
           "FailureReaction",
           "FailureStillCounts",
+          "FencingWithheld",
+          "StopRetry",
           "FenceReason",
           "HoldShutdown",
           "Interleave",

@@ -59,6 +59,23 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
+  void fencesNodeOnWhichResourceWithoutTicketCannotStop() {
+    StopBlocked blocked = new StopBlocked("db", "n1");
+    FencingDemand fence =
+        new FencingDemand("n1", "a resource without its ticket cannot be stopped");
+    given(bound(LossPolicy.STOP, RoleFilter.ANY), REVOKED, UNPROMOTED, blocked)
+        .derives(LOST, fence);
+    given(bound(LossPolicy.STOP, RoleFilter.ANY), GRANTED, UNPROMOTED, blocked)
+        .derivesNo(FencingDemand.class);
+    given(bound(LossPolicy.STOP, RoleFilter.ANY), REVOKED, UNPROMOTED)
+        .derivesNo(FencingDemand.class);
+    given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED, blocked)
+        .derivesNo(FencingDemand.class);
+    given(bound(LossPolicy.DEMOTE, RoleFilter.PROMOTED), REVOKED, UNPROMOTED, blocked)
+        .derivesNo(FencingDemand.class);
+  }
+
+  @Test
   void lossPolicyFreezeUnmanagesResourceOnlyIfRoleMatchesConstraint() {
     LeaveAlone alone = new LeaveAlone("db", "__loss_of_ticket__");
     given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(alone);

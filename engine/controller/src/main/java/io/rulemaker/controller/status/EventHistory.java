@@ -30,6 +30,9 @@ final class EventHistory {
       Comparator.<Deque<RecordedEvent>>comparingInt(Deque::size)
           .thenComparingLong(entries -> -entries.getFirst().timeMs());
 
+  /** The highest limit on repeated fencing that a rule can enforce. */
+  private static final int MAX_FENCINGS_PER_CAUSE = 20;
+
   private final Element cib;
   private final TreeMap<Long, Element> elements = new TreeMap<>();
   private final Map<Type, Map<String, Deque<RecordedEvent>>> subjects = new EnumMap<>(Type.class);
@@ -76,7 +79,8 @@ final class EventHistory {
         subjects(entry.type()).computeIfAbsent(entry.subject(), s -> new ArrayDeque<>(2));
     own.add(entry);
     sizes.merge(entry.type(), 1, Integer::sum);
-    if (!entry.type().isVisible() && own.size() > 1) {
+    int kept = entry.type() == Type.FENCING_CAUSE ? MAX_FENCINGS_PER_CAUSE : 1;
+    if (!entry.type().isVisible() && own.size() > kept) {
       removeOldest(own);
     }
     evict(entry.type(), Options.MAX_EARLIER_EVENTS);
@@ -84,7 +88,7 @@ final class EventHistory {
 
   /** Limits the entries of each type, not counting the latest entry of each resource or node. */
   void trim(int maxEarlierEntries) {
-    sizes.keySet().forEach(type -> evict(type, maxEarlierEntries));
+    sizes.keySet().stream().filter(Type::isVisible).forEach(type -> evict(type, maxEarlierEntries));
   }
 
   private void evict(Type type, int maxEarlierEntries) {

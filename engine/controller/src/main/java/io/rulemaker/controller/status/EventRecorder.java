@@ -108,6 +108,17 @@ public final class EventRecorder {
       nodeLost(node);
     }
     add(Type.NODE_FENCED, node, "", "", false);
+    for (OperationHistory operations : NodeState.of(cib, node).histories()) {
+      operations.entries().stream()
+          .filter(entry -> entry.isLastFailureOf(operations.resource()) && !entry.isActiveProbe())
+          .map(failure -> RecordedEvent.cause(failure.xml()))
+          .forEach(cause -> add(Type.FENCING_CAUSE, node, operations.resource(), cause, false));
+    }
+  }
+
+  /** Records that a custom rule has demanded the last fencing of a node. */
+  public void fencedByPolicy(String node) {
+    add(Type.FENCING_CAUSE, node, "", RecordedEvent.POLICY, false);
   }
 
   private @Nullable Type membership(String node) {

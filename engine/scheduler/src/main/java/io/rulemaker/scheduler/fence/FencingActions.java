@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.status.FencingLimit;
 
 /** Creates the fencing and shutdown actions (phase 15, F-16 to F-22, N-1, AC-49). */
 public final class FencingActions {
@@ -25,8 +26,9 @@ public final class FencingActions {
     FenceSerialization sequence = new FenceSerialization(cluster);
     boolean managed =
         cluster.resources.stream()
-            .flatMap(top -> top.subtree().stream())
-            .anyMatch(Resource::isManaged);
+                .flatMap(top -> top.subtree().stream())
+                .anyMatch(Resource::isManaged)
+            || FencingLimit.of(cluster).hasBlocked();
     for (Node node : cluster.nodes) {
       if (node.unclean() && cluster.fencingHeld.contains(node)) {
         resources.blockUntilFenced(node);

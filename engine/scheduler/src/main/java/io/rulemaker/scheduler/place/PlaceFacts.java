@@ -8,11 +8,14 @@ import io.rulemaker.rules.place.LocationConstraint;
 import io.rulemaker.rules.place.NodeShutsDown;
 import io.rulemaker.rules.place.RecordedLock;
 import io.rulemaker.rules.place.SingleService;
+import io.rulemaker.rules.place.StopBlocked;
 import io.rulemaker.rules.place.TicketConstraint;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Lock;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +37,7 @@ final class PlaceFacts {
     PlaceFacts facts = new PlaceFacts(cluster);
     facts.addConstraints();
     Health.addFacts(cluster, facts);
+    FencingLimit.of(cluster).withheld().forEach(facts::addBlockedStops);
     if (cluster.options().shutdownLock) {
       facts.addShutdownLocks();
     }
@@ -140,6 +144,15 @@ final class PlaceFacts {
         facts.add(new NodeShutsDown(node.name, shutdownRequestTime(node)));
       }
     }
+  }
+
+  /** Orderings are not known yet, so any of them may make another stop wait for the failed one. */
+  private void addBlockedStops(FencingLimit.Withheld failure) {
+    boolean ordered = Constraints.elements(cluster).stream().anyMatch(each -> each.is("rsc_order"));
+    Resource top = failure.resource().rootIncludingBundle();
+    failure.node().active.stream()
+        .filter(each -> ordered || each.rootIncludingBundle() == top)
+        .forEach(each -> facts.add(new StopBlocked(each.id, failure.node().name)));
   }
 
   private static boolean isSingleService(Primitive primitive) {

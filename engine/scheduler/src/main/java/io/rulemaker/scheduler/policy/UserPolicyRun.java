@@ -19,6 +19,7 @@ import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
+import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -171,8 +172,21 @@ public final class UserPolicyRun {
     Node node = cluster.nodes.named(demand.node());
     if (node == null) {
       unknown(demand, "node", demand.node());
+    } else if (FencingLimit.of(cluster).withholdsDemand(node)) {
+      cluster.warn(
+          Code.IGNORED_CONCLUSION,
+          null,
+          "%s still requests fencing of %s after repeated fencing, so the node stays up for now"
+              .formatted(conclusions.derivationOf(demand), node.name),
+          "remove the condition that the rule matches, or put the node in standby");
     } else if (!node.isKnownDown()) {
+      boolean healthy = node.isOnlineAndClean();
       FenceRequests.request(cluster, node, demand.reason(), false);
+      if (healthy && node.unclean() && cluster.options().isRulemakerCluster()) {
+        FenceRequests.operation(cluster, node, null, true, null, false)
+            .meta
+            .put(FencingLimit.DEMANDED, "true");
+      }
       reportHolds(demand, node);
       if (!cluster.options().fencingEnabled || !cluster.fencingAvailable()) {
         cluster.warn(

@@ -37,6 +37,9 @@ record FailedOperationHandler(
         return;
       }
     }
+    if (onFail == OnFail.FENCE) {
+      onFail = FencingLimit.of(cluster).reactionTo(history, entry);
+    }
     history.lastFailure = entry;
     if (cluster.options().symmetric || outcome.exitCode() != ExitCode.NOT_INSTALLED) {
       cluster.addFailedOperation(entry.key(), history.resource, history.node, entry.xml());

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * @param timeMs the time in epoch milliseconds; unique within the event history
  * @param resource the id of the resource's operation history; empty for a node event
  * @param detail the failed operation for FAILURE, the previous node for MOVE, and {@code PROMOTED}
- *     for RESOURCE_LOST if the resource was promoted; otherwise empty
+ *     for RESOURCE_LOST if the resource was promoted, and the cause for FENCING_CAUSE; otherwise
+ *     empty
  * @param failover whether a failure or the loss of a node caused a stop, demotion or move
  * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
  * @param failure how the operation of a FAILURE ended; null for the other types
@@ -41,6 +42,9 @@ public record RecordedEvent(
    * a burst is recorded one millisecond after the previous one.
    */
   public static final long MAX_AHEAD_MS = 10_000;
+
+  /** The cause of a fencing that a custom rule has demanded. */
+  public static final String POLICY = "policy";
 
   private static final Map<String, Type> TYPES =
       Arrays.stream(Type.values()).collect(Collectors.toMap(Type::text, Function.identity()));
@@ -97,17 +101,27 @@ public record RecordedEvent(
     RESOURCE_LOST,
     /** A promoted resource was demoted, or its node was lost. */
     DEMOTION,
+    /**
+     * A node was fenced while a resource had a failure there, or on the demand of a custom rule.
+     * The detail is {@link #cause} or {@link #POLICY}.
+     */
+    FENCING_CAUSE,
     /** The cluster completed a transition after a failure or a stop. */
     RECOVERY;
 
     /** Returns whether policies can match this type. The other types help detect failovers. */
     public boolean isVisible() {
-      return this != RESOURCE_LOST && this != DEMOTION && this != RECOVERY;
+      return this != RESOURCE_LOST && this != DEMOTION && this != FENCING_CAUSE && this != RECOVERY;
     }
 
     private String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
+  }
+
+  /** Returns the cause of a fencing for the failed operation in an {@code <lrm_rsc_op>} element. */
+  public static String cause(Element failure) {
+    return failure.get("operation", "") + "_" + failure.get("interval", "0");
   }
 
   /** Returns the event history of a CIB, oldest first. Entries of an unknown type are skipped. */
@@ -168,6 +182,9 @@ public record RecordedEvent(
 
   /** Returns the resource or, for a node event, the node that the entry is about. */
   public String subject() {
+    if (type == Type.FENCING_CAUSE) {
+      return String.join(" ", node, resource, detail);
+    }
     return resource.isEmpty() ? node : resource;
   }
 

@@ -38,9 +38,17 @@ record SuccessfulOperationHandler(Cluster cluster, MigrationHistory migrations) 
         }
       }
     }
-    if (clearsFailure && isClearedBySuccess(history)) {
+    if (clearsFailure && (isClearedBySuccess(history) || completesFailedStop(history, entry))) {
       history.discardFailures();
     }
+  }
+
+  /** Returns whether a stop that the {@link FencingLimit} has retried needs no more fencing. */
+  private boolean completesFailedStop(ResourceHistory history, OperationEntry entry) {
+    return history.reaction == OnFail.FENCE
+        && entry.is(Task.STOP)
+        && isSameOperationAsLastFailure(history, entry)
+        && cluster.options().isRulemakerCluster();
   }
 
   private static boolean isSameOperationAsLastFailure(

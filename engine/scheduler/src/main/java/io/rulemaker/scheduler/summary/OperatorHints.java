@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedMigration;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,16 @@ public final class OperatorHints {
       }
     }
     cluster.primitives().forEach(resource -> addMultipleActiveHint(resource, hints));
+    FencingLimit.of(cluster).withheld().forEach(failure -> hints.add(describe(failure)));
     return hints;
+  }
+
+  private static String describe(FencingLimit.Withheld failure) {
+    return ("%1$s is blocked on %2$s, because its %3$s still fails after %4$d fencings of that node:"
+            + " repair it, then run 'rulemaker resource cleanup %1$s %2$s', or run 'rulemaker fence"
+            + " node %2$s'")
+        .formatted(
+            failure.resource().historyId(), failure.node(), failure.task(), failure.fencings());
   }
 
   private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
