@@ -55,10 +55,12 @@ public final class DeviceActions {
    * @param reason a one-line failure reason; empty on success
    * @param output the agent's standard output
    * @param exitCode the exit code of the agent's last run
+   * @param timedOut whether the agent was killed, so that the device may still act
    */
-  public record Result(boolean succeeded, String reason, String output, int exitCode) {
+  public record Result(
+      boolean succeeded, String reason, String output, int exitCode, boolean timedOut) {
     private static CompletableFuture<Result> rejected(String reason) {
-      return completedFuture(new Result(false, reason, "", -1));
+      return completedFuture(new Result(false, reason, "", -1, false));
     }
   }
 
@@ -246,7 +248,8 @@ public final class DeviceActions {
         outcome.succeeded(),
         outcome.succeeded() ? "" : failure,
         outcome.output(),
-        outcome.exitCode());
+        outcome.exitCode(),
+        outcome.ending() == ProcessOutcome.Ending.TIMED_OUT);
   }
 
   /**

@@ -29,6 +29,7 @@ public final class DeviceFencer {
   private final DeviceTargets targets;
   private final DeviceSequence sequence;
   private final Unfencer unfencer;
+  private final FenceRaceGuard race;
   private final TaskTimer timers;
 
   /**
@@ -47,13 +48,14 @@ public final class DeviceFencer {
     this.targets = targets;
     this.sequence = new DeviceSequence(actions, timers, random);
     this.unfencer = new Unfencer(actions, targets);
+    this.race = new FenceRaceGuard(actions, targets, timers);
     this.timers = timers;
   }
 
   /**
    * Fences a node.
    *
-   * @param rejoined completes when the target has rejoined; pending watchdog fencing then fails
+   * @param rejoined completes when the target has rejoined; a fencing that is waiting then fails
    * @param whenDone receives the result exactly once, on any thread, perhaps before this call
    *     returns
    */
@@ -88,8 +90,13 @@ public final class DeviceFencer {
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
-    return tryUntilSuccess(configured, List.of(), request)
-        .thenCompose(result -> fallBackToWatchdog(request, result, rejoined));
+    return race.awaitTurn(configured, request, rejoined)
+        .thenCompose(
+            due ->
+                due
+                    ? tryUntilSuccess(configured, List.of(), request)
+                        .thenCompose(result -> fallBackToWatchdog(request, result, rejoined))
+                    : completedFuture(FenceRaceGuard.CANCELED));
   }
 
   /**
@@ -207,7 +214,12 @@ public final class DeviceFencer {
   private static FencingResult carryOverRemaining(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()
         ? result
-        : new FencingResult(result.outcome(), result.reason(), result.device(), before.remaining());
+        : new FencingResult(
+            result.outcome(),
+            result.reason(),
+            result.device(),
+            before.remaining(),
+            result.unanswered());
   }
 
   private static FencingResult noDeviceResult(FencingRequest request, boolean hasDevices) {
@@ -237,7 +249,9 @@ public final class DeviceFencer {
                 new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
     String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
-        () -> answer.complete(new FencingResult(Outcome.CANCELED, reason, FencingResult.WATCHDOG)));
+        () ->
+            answer.complete(
+                new FencingResult(Outcome.CANCELED, reason, FencingResult.WATCHDOG).after(result)));
     return answer;
   }
 }

@@ -85,7 +85,8 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
             result -> {
               if (!result.succeeded()) {
                 return completedFuture(
-                    new FencingResult(Outcome.FAILED, result.reason(), device.id()));
+                    new FencingResult(Outcome.FAILED, result.reason(), device.id())
+                        .orUnanswered(result.timedOut()));
               }
               return index + 1 < devices.size()
                   ? runFrom(devices, index + 1, request, action)

@@ -188,6 +188,11 @@ public final class FenceDevice {
     return requestedMs + base + random;
   }
 
+  /** Returns whether the user has configured a delay before this device fences a node. */
+  boolean hasDelay(String target) {
+    return delayMs(target, 0, 1) > 0 || Durations.interval(parameters.get("delay")).orElse(0) > 0;
+  }
+
   /** Parses {@code pcmk_delay_base}: one value ({@code 5s}), or one per node ({@code n1:5s}). */
   private long baseDelayMs(String target) {
     String text = settings.getOrDefault("pcmk_delay_base", "0");

@@ -58,8 +58,8 @@ public final class LocalFencer {
     }
   }
 
-  /** Fails any pending watchdog fencing of a node, because the node has rejoined. */
-  public void cancelWatchdogWait(String node) {
+  /** Fails any fencing of a node that is waiting for that node's watchdog or fence device. */
+  public void cancelWait(String node) {
     CompletableFuture<Void> rejoined = rejoins.remove(node);
     if (rejoined != null) {
       timers.after(0, () -> rejoined.complete(null));

@@ -226,7 +226,8 @@ class WireFormatTest {
             List.of("web3"),
             1_000,
             /* watchdogsReleased= */ false,
-            Map.of("web2#1", 1_767_225_599_700L)),
+            Map.of("web2#1", 1_767_225_599_700L),
+            "a"),
         new MemberMessage.HeartbeatResponse(
             129,
             1_767_225_600_000L,

@@ -37,8 +37,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -197,8 +199,17 @@ class IncidentExportTest {
     ReplayResult result =
         Replay.run(ScenarioReader.read(directory.resolve("scenario.yaml")), replayed);
     assertEquals(List.of(), result.failures(), files.get("scenario.yaml"));
-    assertEquals(original, replayed.done, files.get("scenario.yaml"));
+    assertEquals(
+        withoutRetries(original), withoutRetries(replayed.done), files.get("scenario.yaml"));
     assertTrue(result.checks() > 0);
+  }
+
+  /** A failed fencing is retried for as long as the cluster is observed. */
+  private static List<String> withoutRetries(List<String> actions) {
+    Set<String> failedFencings = new HashSet<>();
+    return actions.stream()
+        .filter(each -> !each.matches("fence .* false") || failedFencings.add(each))
+        .toList();
   }
 
   @Test

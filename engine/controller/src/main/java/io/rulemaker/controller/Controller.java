@@ -319,6 +319,11 @@ public final class Controller {
           transitions.expireInherited().forEach(this::abortAndDecide);
         }
       }
+      case FENCING_RETRY -> {
+        if (fired.number() == decisions) { // Every later decision has repeated the fencing.
+          requestDecision(Trigger.urgent("a failed fencing is retried"));
+        }
+      }
       case RECHECK -> recheck(fired, "recheck timer expired");
       case WAKE_UP -> recheck(fired, "a time condition of a policy changed");
     }
@@ -364,6 +369,14 @@ public final class Controller {
     }
   }
 
+  /** Sets the timer that retries the failed fencings, unless a decision does that first. */
+  void scheduleFencingRetry(long delayMs, Step step) {
+    step.add(
+        new Effect.SetTimer(
+            new ControllerTimer(ControllerTimer.Kind.FENCING_RETRY, identity.term(), decisions, 0),
+            delayMs));
+  }
+
   boolean isCurrent(Transition transition) {
     return current != null && current.number() == transition.number();
   }
@@ -372,11 +385,7 @@ public final class Controller {
   private void advance(Step step) {
     while (true) {
       transitions.all().forEach(each -> execute(each, step));
-      if (pendingDecision != null) {
-        return;
-      }
-      if (causes.isEmpty()) {
-        results.renewFencingAttempts();
+      if (pendingDecision != null || causes.isEmpty()) {
         return;
       }
       if (pauses > 0

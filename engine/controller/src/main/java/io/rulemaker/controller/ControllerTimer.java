@@ -36,6 +36,8 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     /** The results of the operations that an earlier leader dispatched are overdue. */
     INHERITED,
     /** The pause in a decision loop has elapsed. */
-    BACKOFF
+    BACKOFF,
+    /** A failed fencing is due to be retried. */
+    FENCING_RETRY
   }
 }

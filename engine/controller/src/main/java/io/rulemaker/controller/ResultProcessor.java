@@ -11,6 +11,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.HashMap;
@@ -18,6 +19,9 @@ import java.util.Map;
 
 /** Processes the results of operations and fencing actions (L-14, L-15, L-18). */
 final class ResultProcessor {
+  /** The shortest pause between two attempts to fence a node, in ms. */
+  private static final long MIN_FENCING_PAUSE_MS = 2_000;
+
   private final Controller controller;
 
   private final WorkingCib cib;
@@ -199,10 +203,10 @@ final class ResultProcessor {
     }
     GraphAction action = running.action();
     if (action.isFencing()) {
-      fencingFailed(
-          running,
-          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null),
-          step);
+      // The devices may have longer timeouts. The next request shares the pending fencing.
+      running.run().fail(action.id());
+      controller.requestDecision(
+          Trigger.urgent("fencing of " + action.node() + " is still pending"));
     } else {
       OperationResult timedOut =
           OperationResult.failed(
@@ -217,6 +221,7 @@ final class ResultProcessor {
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
   void abandon(String node) {
+    failedFencings.remove(node);
     controller.interruptMigrations(node::equals);
     for (Transition transition : controller.transitions().all()) {
       for (GraphAction action : transition.run().underWay()) {
@@ -279,6 +284,9 @@ final class ResultProcessor {
     }
     abandon(action.node());
     controller.history().nodeFenced(action.node());
+    if (action.meta().containsKey(FencingLimit.DEMANDED)) {
+      controller.history().fencedByPolicy(action.node());
+    }
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
   }
@@ -290,8 +298,7 @@ final class ResultProcessor {
   private void fencingFailed(InFlight running, FencingResult result, Step step) {
     GraphAction action = running.action();
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
-    boolean retryable =
-        result.outcome() == FencingResult.Outcome.FAILED || result.canceledByRejoin();
+
     String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
     String text = "fencing of " + action.node() + ended + result.reason();
     if (unfences(action)
@@ -301,30 +308,27 @@ final class ResultProcessor {
       cib.markUnfencingFailed(action.node());
       controller.requestDecision(Trigger.urgent(text));
     }
-    if (retryable && attempts < controller.settings().maxFencingAttempts()) {
+    if (result.canceledByRejoin()) {
       running.run().fail(action.id());
       controller.requestDecision(Trigger.urgent(text));
-    } else {
-      // No new decision follows, so aborting would leave unrelated work, such as a stop,
-      // unfinished.
-      running.run().giveUp(action.id());
-      step.add(new Effect.Note(text + "; it is not retried until the next decision"));
-      if (!controller.isCurrent(running.transition())) {
-        controller.requestDecision(Trigger.FENCING_ABANDONED);
-      }
-      if (!retryable) {
-        failedFencings.remove(action.node());
-      }
+      return;
     }
-  }
-
-  /** Gives the abandoned fencings all their attempts in the next decision, once none is running. */
-  void renewFencingAttempts() {
-    failedFencings
-        .values()
-        .removeIf(
-            attempts ->
-                attempts >= controller.settings().maxFencingAttempts()
-                    && !controller.transitions().isFencing());
+    // The next decision comes later, so aborting would leave unrelated work, such as a stop,
+    // unfinished.
+    running.run().giveUp(action.id());
+    if (!controller.isCurrent(running.transition())) {
+      controller.requestDecision(Trigger.FENCING_ABANDONED);
+    }
+    if (result.outcome() == FencingResult.Outcome.HELD) {
+      step.add(new Effect.Note(text + "; it is not retried until the next decision"));
+      return;
+    }
+    if (attempts == 1) {
+      step.add(new Effect.Note(text + "; it is retried until it succeeds"));
+    }
+    long tookMs =
+        step.nowMs() - running.transition().dispatchedMs().getOrDefault(action.id(), step.nowMs());
+    long delayMs = controller.settings().fencingRetryMs(attempts) - Math.max(0, tookMs);
+    controller.scheduleFencingRetry(Math.max(MIN_FENCING_PAUSE_MS, delayMs), step);
   }
 }

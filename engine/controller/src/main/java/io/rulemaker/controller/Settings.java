@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.transition.ConcurrencyLimits;
 record Settings(Options options) {
   private static final long DEFAULT_RECHECK_INTERVAL_MS = 15 * 60_000L;
   private static final int MAX_FENCING_ATTEMPTS = 10;
+  private static final long MAX_FENCING_RETRY_MS = 60_000;
 
   boolean startFailureIsFatal() {
     return options.startFailureIsFatal;
@@ -54,8 +55,13 @@ record Settings(Options options) {
     return new WatchdogOptions(options.texts::get);
   }
 
-  int maxFencingAttempts() {
-    return Score.parse(options.texts.get("stonith-max-attempts")).orElse(MAX_FENCING_ATTEMPTS);
+  /** Returns the time from the start of a failed fencing to its retry, in ms. */
+  long fencingRetryMs(int failures) {
+    int attempts =
+        Score.parse(options.texts.get("stonith-max-attempts")).orElse(MAX_FENCING_ATTEMPTS);
+    return failures >= attempts
+        ? MAX_FENCING_RETRY_MS
+        : Math.min(MAX_FENCING_RETRY_MS, 1_000L << Math.min(failures, Short.SIZE));
   }
 
   ConcurrencyLimits limits() {

@@ -193,6 +193,7 @@ public sealed interface MemberMessage extends Message {
    * @param respondedMs when each follower sent the last response that the leader has received, on
    *     the follower's clock, by service instance. It shows the follower how old this heartbeat can
    *     be.
+   * @param survivor the member that fences first if two members lose contact; null if none does
    */
   record Heartbeat(
       long term,
@@ -205,7 +206,8 @@ public sealed interface MemberMessage extends Message {
       List<String> fencingTargets,
       long lossDetectionMs,
       boolean watchdogsReleased,
-      Map<String, Long> respondedMs)
+      Map<String, Long> respondedMs,
+      @Nullable String survivor)
       implements MemberMessage {
     public Heartbeat {
       if (!LossDetection.isValid(lossDetectionMs)) {

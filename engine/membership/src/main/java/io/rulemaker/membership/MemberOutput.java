@@ -101,10 +101,10 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Stops waiting for the watchdog of a node that has rejoined, so that the pending fencing fails
+   * Stops waiting for the watchdog or the fence device of a node, so that the pending fencing fails
    * immediately.
    */
-  record EndWatchdogWait(String node) implements MemberOutput {}
+  record CancelFencingWait(String node) implements MemberOutput {}
 
   /** Answers the {@link MemberInput.ClientRequest} with the same number. */
   record ClientResponse(long request, Reply reply) implements MemberOutput {}

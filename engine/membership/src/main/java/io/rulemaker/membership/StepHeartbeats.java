@@ -74,6 +74,7 @@ public final class StepHeartbeats {
         last.fencingTargets(),
         last.lossDetectionMs(),
         last.watchdogsReleased(),
-        last.respondedMs());
+        last.respondedMs(),
+        last.survivor());
   }
 }

@@ -83,7 +83,8 @@ final class LoneExecutor {
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,
-            Map.of()));
+            Map.of(),
+            null));
   }
 
   String instance() {

@@ -26,7 +26,8 @@ class StepHeartbeatsTest {
         List.of("d"),
         1_000,
         /* watchdogsReleased= */ true,
-        Map.of("b-1", 900L));
+        Map.of("b-1", 900L),
+        null);
   }
 
   @Test
@@ -78,7 +79,8 @@ class StepHeartbeatsTest {
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,
-            Map.of());
+            Map.of(),
+            null);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
     assertEquals(

@@ -293,8 +293,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       perform(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {
       fence(fence);
-    } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
-      actions.fencer().cancelWatchdogWait(wait.node());
+    } else if (output instanceof MemberOutput.CancelFencingWait wait) {
+      actions.fencer().cancelWait(wait.node());
     } else if (output instanceof MemberOutput.ClientResponse answer) {
       Consumer<Reply> client = clients.remove(answer.request());
       if (client != null) {

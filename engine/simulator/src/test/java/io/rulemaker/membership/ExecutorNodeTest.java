@@ -97,7 +97,8 @@ class ExecutorNodeTest {
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,
-            Map.of()));
+            Map.of(),
+            null));
   }
 
   private static List<Long> registeredTerms(List<MemberOutput> outputs) {

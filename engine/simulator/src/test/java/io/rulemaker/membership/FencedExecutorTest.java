@@ -94,7 +94,7 @@ class FencedExecutorTest {
     assertEquals(Set.of(host.name), cluster.nodesOf("db"), "db is still running there");
   }
 
-  /** Reboots the executor so quickly that it rejoins before the fence device reports success. */
+  /** Reboots the executor so quickly that it is back before the fence device reports success. */
   private static long rebootUnnoticed() {
     begin();
     other.powerOff();
@@ -106,7 +106,7 @@ class FencedExecutorTest {
       cluster.run(1);
     }
     host.start();
-    cluster.until(() -> host.answer(new Command.Query()) instanceof Reply.State);
+    cluster.run(2_000);
     assertNull(cluster.machine("b").reply(request));
     assertEquals(List.of("reboot " + host.name), fencings());
     return request;
@@ -128,27 +128,18 @@ class FencedExecutorTest {
     assertTrue(fencings().size() > 1);
   }
 
-  /**
-   * The cluster has requested fencing of the executor and awaits confirmation. The pending fencing
-   * covers only the executor's first service instance, so the restarted instance must be fenced
-   * separately and without delay.
-   */
+  /** The restarted instance is not admitted while the fencing is pending, so it can run nothing. */
   @Test
-  void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {
+  void lossOfInstanceThatWasKeptOutNeedsNoFencing() {
     begin();
     cluster.virtual.fencer().setConfirmDelay(5_000);
     host.kill();
     cluster.until(() -> host.running().isEmpty());
-    assertEquals(List.of("reboot " + host.name), fencings());
     host.start();
     cluster.run(1_000);
-    cluster.fencingWorks(false);
+    assertEquals(Set.of(), host.running());
     host.kill();
-    cluster.run(5_000);
-    assertEquals(List.of("reboot " + host.name, "reboot " + host.name), fencings());
-    cluster.run(10_000);
-    assertEquals(Set.of(), cluster.nodesOf("db"), "its second instance may still be up");
-    cluster.fencingWorks(true);
     assertRunsElsewhere();
+    assertEquals(List.of("reboot " + host.name), fencings());
   }
 }

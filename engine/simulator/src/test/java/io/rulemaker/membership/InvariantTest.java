@@ -93,7 +93,8 @@ class InvariantTest {
                 List.of(),
                 ScriptedCluster.LEASE_MS,
                 /* watchdogsReleased= */ false,
-                Map.of())));
+                Map.of(),
+                null)));
     cluster.run(ScriptedCluster.LEASE_MS / 10);
 
     assertEquals(List.of(), cluster.failures);

@@ -110,7 +110,8 @@ class MissedMessagesTest {
         List.of(),
         1_000,
         /* watchdogsReleased= */ false,
-        Map.of());
+        Map.of(),
+        null);
   }
 
   /** Without the rejection, the leader would wait for the result until the operation times out. */
@@ -220,7 +221,7 @@ class MissedMessagesTest {
     cluster.virtual.network().delivery().delivers(Effect.FenceNode.class);
     cluster.fencingWorks(true);
 
-    cluster.run(10_000);
+    cluster.run(12_000);
 
     assertEquals(
         byOperator ? List.of("failed") : List.of("failed", "done"), fencingOutcomes(cluster));

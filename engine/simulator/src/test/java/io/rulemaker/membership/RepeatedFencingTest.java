@@ -8,6 +8,7 @@ import io.rulemaker.simulator.AgentFault;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,26 +32,40 @@ class RepeatedFencingTest {
     return fencings;
   }
 
-  @Test
-  void stopsFencingWhenFailureRecursAfterEveryReboot() {
+  @BeforeEach
+  void reachLimit() {
     for (String task : List.of("start", "stop")) {
       cluster.virtual.actualState().arm(new AgentFault("db", null, task, 1, false, "", -1));
     }
     cluster.machine(cluster.nodesOf("db").iterator().next()).powerOff();
-    runWithReboots(20);
-    Map<String, Integer> rounds = fencings();
-    assertTrue(rounds.values().stream().allMatch(each -> each <= 4), rounds.toString());
-    cluster.fenced.clear();
     runWithReboots(5);
+    assertTrue(fencings().values().stream().allMatch(each -> each <= 5), fencings().toString());
+    cluster.fenced.clear();
+  }
+
+  @Test
+  void stopsFencingWhenFailureRecursAfterEveryReboot() {
+    runWithReboots(5);
+
     assertEquals(Map.of(), fencings(), "an ineffective action is not repeated");
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
-    assertTrue(
-        cluster.machine("a").state().notes().toString().contains("recurred after repeated fencing"),
-        cluster.machine("a").state().notes().toString());
-
+    String notes = cluster.machine("a").state().notes().toString();
+    assertTrue(notes.contains("its stop still fails after 3 fencings"), notes);
     assertInstanceOf(
         Reply.Done.class, cluster.machine("a").answer(new Command.FenceNow("b", "reboot")));
     runWithReboots(1);
     assertTrue(fencings().containsKey("b"), "an operator command is executed");
+  }
+
+  @Test
+  void nextLeaderKeepsLimit() {
+    Reply.State state = cluster.machine("a").state();
+    String leader = state.leader();
+
+    cluster.machine(leader).powerOff();
+    runWithReboots(3);
+
+    assertTrue(cluster.machine("a").state().term() > state.term());
+    assertEquals(Map.of(leader, 1), fencings(), "only the loss of the leader causes a fencing");
   }
 }

@@ -203,7 +203,8 @@ class StandingTest {
             List.of(),
             1_000,
             /* watchdogsReleased= */ false,
-            respondedMs);
+            respondedMs,
+            null);
 
     b.step(new MessageReceived("a", heartbeat), arrivalMs);
     return b;

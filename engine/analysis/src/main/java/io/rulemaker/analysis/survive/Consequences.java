@@ -18,14 +18,12 @@ import java.util.TreeSet;
  * @param cluster the cluster before the failure
  * @param services the nodes of each service before the failure
  * @param disks the ids of the resources that mount each shared disk; see {@link SharedDisks}
- * @param fencingMs the duration of a fencing operation
  */
 record Consequences(
     Cluster cluster,
     Map<String, Set<String>> services,
     ServiceFailures serviceFailures,
-    List<List<String>> disks,
-    long fencingMs) {
+    List<List<String>> disks) {
 
   /**
    * Builds a forecast by comparing the locations of services before and after a failure.
@@ -110,7 +108,7 @@ record Consequences(
           + " in docs/reference/node.md";
     }
     if (failure.name().endsWith(FailureScenarios.FENCE_RACE)) {
-      return new FenceRace(cluster).remedy(fencingMs);
+      return FenceRace.REMEDY;
     }
     if (simulation.unfenceable().isEmpty()) {
       return serviceFailures.adviceIfUnhandled(failure.failed());

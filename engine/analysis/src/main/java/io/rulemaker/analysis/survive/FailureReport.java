@@ -98,8 +98,7 @@ public final class FailureReport {
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     scenarios.all().forEach(failure -> failures.put(failure.name(), failure));
     List<List<String>> disks = SharedDisks.of(cluster);
-    this.consequences =
-        new Consequences(cluster, services, serviceFailures, disks, runtimeFacts.fencingMs());
+    this.consequences = new Consequences(cluster, services, serviceFailures, disks);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }

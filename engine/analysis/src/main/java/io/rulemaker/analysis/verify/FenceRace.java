@@ -2,6 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.fence.HostMap;
 import io.rulemaker.scheduler.model.Cluster;
@@ -15,11 +16,13 @@ import java.util.Optional;
 /**
  * Determines whether two disconnected members that both keep quorum would fence each other. A
  * request that has reached a device takes effect even if its sender is fenced in the meantime, so
- * one member must wait at least the duration of a fencing operation.
+ * one member must wait at least the duration of a fencing operation. That is the default; only
+ * configured delays can cause a race.
  */
 public final class FenceRace {
-  /** The shortest random delay that is recommended to operators. */
-  private static final long MIN_RANDOM_DELAY_MS = 15_000;
+  /** How to prevent a fence race. */
+  public static final String REMEDY =
+      "remove the fencing delays, so that the member with less to lose waits, or add a witness";
 
   private final Cluster cluster;
   private final FenceDeviceCoverage coverage;
@@ -30,7 +33,7 @@ public final class FenceRace {
   }
 
   /**
-   * Returns a warning if neither of two members has a fencing delay. Only {@code survive} also
+   * Returns a warning if the configured delays are equal for two members. Only {@code survive} also
    * checks whether the delay exceeds the duration of a fencing operation.
    */
   Optional<Problem> warning() {
@@ -46,26 +49,7 @@ public final class FenceRace {
     String message =
         "fence race: if '%s' and '%s' lose contact, each fences the other at the same time"
             .formatted(members.get(0).name, members.get(1).name);
-    return Optional.of(
-        new Problem(Problem.Severity.WARNING, Code.UNSAFE, null, message, remedy(0)));
-  }
-
-  /**
-   * Returns how to prevent a fence race. Only the part of {@code pcmk_delay_max} that exceeds
-   * {@code pcmk_delay_base} is random.
-   *
-   * @param fencingMs the duration of a fencing operation
-   */
-  public String remedy(long fencingMs) {
-    long baseMs = 0;
-    for (Node node : cluster.nodes) {
-      for (Primitive device : coverage.firstUsableDevices(node)) {
-        baseMs = Math.max(baseMs, baseDelayMs(device, node));
-      }
-    }
-    long maxMs = baseMs + Math.max(MIN_RANDOM_DELAY_MS, fencingMs);
-    return "set pcmk_delay_max=%ss on the fence devices, or add a witness"
-        .formatted((maxMs + 999) / 1000);
+    return Optional.of(new Problem(Problem.Severity.WARNING, Code.UNSAFE, null, message, REMEDY));
   }
 
   /**
@@ -76,7 +60,10 @@ public final class FenceRace {
    *     than the second
    */
   public boolean isPossible(Node first, Node second, long fencingMs, long priorityLeadMs) {
-    if (!cluster.options().fencingEnabled || !canBePoweredOff(first) || !canBePoweredOff(second)) {
+    if (!cluster.options().fencingEnabled
+        || !hasConfiguredDelay()
+        || !canBePoweredOff(first)
+        || !canBePoweredOff(second)) {
       return false;
     }
     long leadMs = fixedDelayMs(first) + priorityLeadMs - fixedDelayMs(second);
@@ -90,6 +77,17 @@ public final class FenceRace {
   private boolean canBePoweredOff(Node node) {
     List<Primitive> devices = coverage.firstUsableDevices(node);
     return !devices.isEmpty() && !FenceDeviceCoverage.usesReservations(devices.get(0));
+  }
+
+  /** Without any delay, the member with less to lose waits for the other's device. */
+  private boolean hasConfiguredDelay() {
+    return cluster.options().priorityFencingDelayMs > 0
+        || DeviceResources.enabled(cluster).stream()
+            .anyMatch(
+                device ->
+                    durationMs(device, "delay") > 0
+                        || durationMs(device, "pcmk_delay_max") > 0
+                        || cluster.nodes.stream().anyMatch(node -> baseDelayMs(device, node) > 0));
   }
 
   private long fixedDelayMs(Node node) {

@@ -2,6 +2,7 @@ package io.rulemaker.controller.port;
 
 import io.rulemaker.cib.value.Require;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to fence or unfence a node (L-18).
@@ -13,6 +14,7 @@ import java.util.List;
  *     watchdog, in ms; 0 if the watchdog cannot be relied on (L-32)
  * @param devices for {@code on}, the devices that a previous fencer could not run; empty to run all
  *     devices
+ * @param precedence the head start of a target that may be fencing this node; null if it has none
  */
 public record FencingRequest(
     String target,
@@ -20,7 +22,22 @@ public record FencingRequest(
     long timeoutMs,
     long delayMs,
     long watchdogMs,
-    List<String> devices) {
+    List<String> devices,
+    @Nullable Precedence precedence) {
+  /**
+   * Makes a fencer wait until the target's own fence device has had the time to act.
+   *
+   * @param turns how many fencings to wait for
+   * @param marginMs how much later than this node the target may begin, in ms
+   * @param testedMs the duration of the slowest fencing test, in ms; 0 if there was none
+   */
+  public record Precedence(int turns, long marginMs, long testedMs) {
+    /** Returns the wait in ms, given the time after which the target abandons its devices. */
+    public long waitMs(long timeoutMs) {
+      return turns * (marginMs + (testedMs > 0 ? Math.min(timeoutMs, 2 * testedMs) : timeoutMs));
+    }
+  }
+
   public FencingRequest {
     Require.name(target, "target");
     Require.name(action, "action");
@@ -30,15 +47,24 @@ public record FencingRequest(
   /** Creates a request for all devices. */
   public FencingRequest(
       String target, String action, long timeoutMs, long delayMs, long watchdogMs) {
-    this(target, action, timeoutMs, delayMs, watchdogMs, List.of());
+    this(target, action, timeoutMs, delayMs, watchdogMs, List.of(), null);
   }
 
   public FencingRequest limitedTo(List<String> remaining) {
-    return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, remaining);
+    return new FencingRequest(
+        target, action, timeoutMs, delayMs, watchdogMs, remaining, precedence);
   }
 
   public FencingRequest withWatchdogWait(long waitMs) {
-    return new FencingRequest(target, action, timeoutMs, delayMs, waitMs, devices);
+    return new FencingRequest(target, action, timeoutMs, delayMs, waitMs, devices, precedence);
+  }
+
+  public FencingRequest withTimeout(long ms) {
+    return new FencingRequest(target, action, ms, delayMs, watchdogMs, devices, precedence);
+  }
+
+  public FencingRequest withPrecedence(@Nullable Precedence other) {
+    return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, devices, other);
   }
 
   public boolean unfences() {

@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param device the device that succeeded or was tried last; null if there was none
  * @param remaining after a failure, the devices that another node has to run. For {@code off} and
  *     {@code reboot}, these are the devices whose agent must run on the target node itself
+ * @param unanswered whether a call of a device was abandoned, so that it may still take effect
  */
 public record FencingResult(
-    Outcome outcome, String reason, @Nullable String device, List<String> remaining) {
+    Outcome outcome,
+    String reason,
+    @Nullable String device,
+    List<String> remaining,
+    boolean unanswered) {
   /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
@@ -27,6 +32,12 @@ public record FencingResult(
     Require.present(outcome, "outcome");
     reason = reason == null ? "" : reason;
     remaining = remaining == null ? List.of() : List.copyOf(remaining);
+  }
+
+  /** Creates a result for which every device has answered. */
+  public FencingResult(
+      Outcome outcome, String reason, @Nullable String device, List<String> remaining) {
+    this(outcome, reason, device, remaining, false);
   }
 
   /** Creates a result with no remaining devices for other nodes to run. */
@@ -47,30 +58,37 @@ public record FencingResult(
     DONE_BY_FALLBACK,
     /** A device failed. The target's state is unknown. */
     FAILED,
-    /** The target rejoined during its watchdog wait, and was not fenced. */
+    /** The target rejoined while the fencer was waiting, and was not fenced. */
     CANCELED,
-    /** No device can fence the target. Its state is unknown, and retrying will not help. */
+    /** No device can fence the target. Its state is unknown. */
     NO_DEVICE,
-    /**
-     * Fencing was skipped because repeating it would not help. The target's state is unknown, and
-     * an operator must intervene.
-     */
+    /** An unfencing was not dispatched, because it is unsafe or outdated. */
     HELD
   }
 
+  /** Returns a copy that also records whether a call of a device was abandoned. */
+  public FencingResult orUnanswered(boolean abandoned) {
+    return new FencingResult(outcome, reason, device, remaining, unanswered || abandoned);
+  }
+
   /**
-   * If this attempt succeeded after another device had failed, returns a copy whose reason reports
-   * that failure. Otherwise returns this result.
+   * Returns the result of this attempt and an earlier one. After the failure of another device, the
+   * reason of a success reports that failure.
    */
   public FencingResult after(@Nullable FencingResult earlier) {
-    if (!succeeded() || earlier == null || earlier.device == null || earlier.byWatchdog()) {
+    if (earlier == null) {
       return this;
+    }
+    if (!succeeded()
+        || earlier.outcome != Outcome.FAILED
+        || earlier.device == null
+        || earlier.byWatchdog()) {
+      return orUnanswered(earlier.unanswered);
     }
     String failure =
         "fell back after the failure of device '" + earlier.device + "': " + earlier.reason;
-    return earlier.outcome == Outcome.FAILED
-        ? new FencingResult(Outcome.DONE_BY_FALLBACK, failure, device)
-        : this;
+    return new FencingResult(Outcome.DONE_BY_FALLBACK, failure, device)
+        .orUnanswered(unanswered || earlier.unanswered);
   }
 
   /** Returns whether this result assumes that the target was reset by its own watchdog. */
@@ -78,7 +96,7 @@ public record FencingResult(
     return WATCHDOG.equals(device);
   }
 
-  /** Returns whether the watchdog wait was canceled because the target rejoined. */
+  /** Returns whether a wait of the fencer was canceled because the target rejoined. */
   public boolean canceledByRejoin() {
     return outcome == Outcome.CANCELED;
   }

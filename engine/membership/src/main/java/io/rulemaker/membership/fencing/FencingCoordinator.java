@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.TransitionKey;
@@ -43,6 +44,7 @@ public final class FencingCoordinator {
   private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
   private final Quarantine quarantine = new Quarantine();
+  private final UnansweredCalls unanswered = new UnansweredCalls();
 
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
@@ -77,9 +79,25 @@ public final class FencingCoordinator {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing = add(action, origin, targetInstance, client);
-    if (blockersOf(fencing).isEmpty()) {
+    if (client == null
+        && !action.request().unfences()
+        && !fencers.contains(fencing.target())
+        && unanswered.isWaiting(fencing.target(), self.nowMs())) {
+      String reason = "the node has rebooted, and an earlier call of its device may still act";
+      awaitJoin(fencing, new FencingResult(Outcome.FAILED, reason, null));
+    } else if (blockersOf(fencing).isEmpty()) {
       dispatchToNext(fencing, fencers);
     }
+  }
+
+  private void awaitJoin(PendingFencing fencing, FencingResult failure) {
+    fencing.failure = failure;
+    fencing.outdated = false;
+    fencing.fencer = null;
+    fencing.noRetry = true;
+    fencing.reportAtMs =
+        unanswered.excludedUntilMs(fencing.target(), self.nowMs()) + self.responseTimeoutMs();
+    history.changed();
   }
 
   /** Returns the unfencings that must end before a fencing is dispatched. */
@@ -122,9 +140,10 @@ public final class FencingCoordinator {
    */
   private boolean shareEarlier(FenceNode action, @Nullable String targetInstance) {
     for (PendingFencing earlier : running) {
-      if (earlier.covers(action.request(), targetInstance)
-          && (earlier.isRecentClientRequest(self.nowMs())
-              || earlier.isRepeatedBy(action.request(), disk.cib()))) {
+      if (earlier.holdsBack(action.request())
+          || (earlier.covers(action.request(), targetInstance)
+              && (earlier.isRecentClientRequest(self.nowMs())
+                  || earlier.isRepeatedBy(action.request(), disk.cib())))) {
         earlier.awaited = action;
         return true;
       }
@@ -214,7 +233,7 @@ public final class FencingCoordinator {
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
     fencing.sentMs = self.nowMs();
-    fencing.sent = unfences ? fencing.request().limitedTo(fencing.remaining) : fencing.request();
+    fencing.sent = nextRequest(fencing);
     FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);
@@ -222,6 +241,18 @@ public final class FencingCoordinator {
       out.send(fencing.fencer, action);
     }
     return true;
+  }
+
+  /** Returns the request for the next fencer. A timeout that the user has set is never extended. */
+  private FencingRequest nextRequest(PendingFencing fencing) {
+    FencingRequest request = fencing.request();
+    if (request.unfences()) {
+      return request.limitedTo(fencing.remaining);
+    }
+    return unanswered.needsLongTimeout(request.target())
+            && self.options(disk.cib()).text("stonith-timeout").isEmpty()
+        ? request.withTimeout(2 * request.timeoutMs())
+        : request;
   }
 
   /**
@@ -253,13 +284,14 @@ public final class FencingCoordinator {
             ? "'%s' was not reset by its watchdog: it rejoined, or was never down"
             : "'%s' may not have been reset: watchdog fencing requires quorum for the whole wait";
     FencingResult failure =
-        new FencingResult(Outcome.FAILED, reason.formatted(target), FencingResult.WATCHDOG);
+        new FencingResult(Outcome.FAILED, reason.formatted(target), FencingResult.WATCHDOG)
+            .orUnanswered(event.result().unanswered());
     return new FencingFinished(event.key(), event.request(), failure);
   }
 
   /**
-   * Handles a fencer's result. Returns the completed fencing, or null if it is unknown or is being
-   * retried.
+   * Handles a fencer's result. Returns the completed fencing, or null if it is unknown or is still
+   * pending.
    */
   public @Nullable PendingFencing finished(
       String fencer, FencingFinished event, Collection<String> fencers) {
@@ -271,9 +303,15 @@ public final class FencingCoordinator {
         !(event.result().byWatchdog() && event.confirmsTargetDown() && fencing.targetRestarted),
         "a watchdog wait does not succeed after its target has rejoined",
         fencing.target());
+    if (event.result().unanswered()) {
+      recordUnanswered(fencing);
+    }
     if (!event.result().succeeded()) {
       fencing.failed(event.result());
       if (dispatchToNext(fencing, fencers)) {
+        return null;
+      } else if (fencing.returnedInstance != null && !fencing.targetRestarted) {
+        awaitJoin(fencing, resultOf(fencing, event));
         return null;
       }
     }
@@ -283,11 +321,32 @@ public final class FencingCoordinator {
     FencingRequest request = fencing.request();
     if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
+      unanswered.recordSuccess(request.target());
+      cancelHeadStart(request.target());
 
     } else if (!request.unfences() && !fencing.targetRestarted) {
-      lastFailed.put(request.target(), request);
+      lastFailed.put(request.target(), request.withPrecedence(null));
     }
     return fencing;
+  }
+
+  private void recordUnanswered(PendingFencing fencing) {
+    if (!fencing.request().unfences() && fencing.callsDevices()) {
+      unanswered.add(fencing, self.nowMs());
+    }
+  }
+
+  /** Ends the wait of the fencings that give a node the time to fence first. */
+  private void cancelHeadStart(String target) {
+    if (running.stream()
+        .anyMatch(each -> each.target().equals(target) && each.request().precedence() != null)) {
+      out.add(new MemberOutput.CancelFencingWait(target));
+    }
+  }
+
+  /** Ends this leader's term. A fencing that has not called a device yet must never do so. */
+  public void end() {
+    running.forEach(fencing -> cancelHeadStart(fencing.target()));
   }
 
   /**
@@ -296,7 +355,7 @@ public final class FencingCoordinator {
    */
   public List<String> targets() {
     return running.stream()
-        .filter(fencing -> !fencing.targetRestarted && !fencing.request().unfences())
+        .filter(PendingFencing::isUnderWay)
         .map(PendingFencing::target)
         .distinct()
         .toList();
@@ -306,6 +365,7 @@ public final class FencingCoordinator {
   public boolean mayTakeEffect(String node) {
     return running.stream()
         .filter(each -> each.target().equals(node) && !each.request().unfences())
+        .filter(each -> each.failure == null)
         .anyMatch(each -> !each.targetRestarted || each.isWithinTimeout(self.nowMs()));
   }
 
@@ -316,7 +376,7 @@ public final class FencingCoordinator {
 
   private List<PendingFencing> watchdogWaits() {
     return running.stream()
-        .filter(fencing -> !fencing.targetRestarted && fencing.waitsForWatchdog())
+        .filter(fencing -> fencing.isUnderWay() && fencing.waitsForWatchdog())
         .toList();
   }
 
@@ -326,12 +386,44 @@ public final class FencingCoordinator {
   }
 
   /**
+   * Returns whether a rebooted node must not join yet. A device that is still acting on it would
+   * take it down again, and that loss would look like a new failure.
+   *
+   * @param follows whether an earlier instance is still a follower, and would be fenced if its
+   *     successor stayed out for a call that no pending fencing accounts for
+   */
+  public boolean isDeviceActing(String node, String instance, boolean follows) {
+    return running.stream()
+            .anyMatch(
+                each ->
+                    each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
+        || (!follows && unanswered.excludes(node, instance, self.nowMs()));
+  }
+
+  /** Records that a service instance has accepted this leader. No further device is called. */
+  public void recordJoinRequest(String node, String instance) {
+    unanswered.recordJoinRequest(node, instance);
+    for (PendingFencing fencing : running) {
+      if (fencing.precedes(node, instance) && fencing.callsDevices()) {
+        fencing.returnedInstance = instance;
+        fencing.noRetry = true;
+        if (fencing.waitsForWatchdog()
+            ? !isQuarantined(node)
+            : fencing.request().precedence() != null) {
+          out.add(new MemberOutput.CancelFencingWait(node));
+        }
+      }
+    }
+  }
+
+  /**
    * Records the service instance that is running on a node. Fencings that targeted earlier
    * instances do not apply to the new instance.
    */
   public void recordInstanceUp(String node, String instance) {
     lastFailed.remove(node);
     markOutdated(node);
+    cancelHeadStart(node);
     for (PendingFencing fencing : running) {
       if (instance.equals(fencing.targetInstance) || !fencing.target().equals(node)) {
         continue;
@@ -340,7 +432,7 @@ public final class FencingCoordinator {
       fencing.noRetry |= !fencing.request().unfences(); // A retry would hit the new instance.
       if (fencing.waitsForWatchdog()) {
         quarantine.recordRestart(node, self.nowMs());
-        out.add(new MemberOutput.EndWatchdogWait(node));
+        out.add(new MemberOutput.CancelFencingWait(node));
       }
     }
   }
@@ -355,12 +447,7 @@ public final class FencingCoordinator {
     if (event.result().succeeded()) {
       return event.result().after(fencing.worst);
     }
-    FencingResult worst = requireNonNull(fencing.worst);
-    // The controller gives up if there is no device, but the other fencers have not been tried.
-    boolean untried = fencing.targetRestarted && worst.outcome() == Outcome.NO_DEVICE;
-    return untried
-        ? new FencingResult(Outcome.FAILED, "'" + fencing.target() + "' has rejoined", null)
-        : worst;
+    return requireNonNull(fencing.worst);
   }
 
   private @Nullable PendingFencing find(String fencer, FencingFinished event) {
@@ -381,6 +468,7 @@ public final class FencingCoordinator {
   public List<Event> abandon(String fencer, Collection<String> fencers) {
     running.forEach(
         each -> each.noRetry |= each.request().unfences() && fencer.equals(each.fencer));
+    running.stream().filter(each -> fencer.equals(each.fencer)).forEach(this::recordUnanswered);
     String reason = fencer + " was lost while it performed the fencing";
     return dispatchOrFail(each -> fencer.equals(each.fencer), fencers, reason);
   }
@@ -388,13 +476,24 @@ public final class FencingCoordinator {
   /**
    * Dispatches the fencings that no longer wait for an unfencing. The lease must be valid.
    *
-   * @return the failure events for those that became obsolete while they waited
+   * @return the failure events for those that became obsolete while they waited, and for those that
+   *     no longer wait for their target to join
    */
   public List<Event> dispatchWaiting(Collection<String> fencers) {
     return dispatchOrFail(
-        each -> each.fencer == null && blockersOf(each).isEmpty(),
+        each ->
+            each.failure == null ? each.fencer == null && blockersOf(each).isEmpty() : isDue(each),
         fencers,
         "its target rejoined, or quorum was lost, while it waited for an unfencing");
+  }
+
+  /** Returns whether {@link #dispatchWaiting} has a failure to report. */
+  public boolean hasFailureDue() {
+    return running.stream().anyMatch(each -> each.failure != null && isDue(each));
+  }
+
+  private boolean isDue(PendingFencing failed) {
+    return failed.outdated || self.nowMs() >= failed.reportAtMs;
   }
 
   private List<Event> dispatchOrFail(
@@ -402,7 +501,8 @@ public final class FencingCoordinator {
     List<Event> failed = new ArrayList<>();
     for (PendingFencing fencing : List.copyOf(running)) {
       if (selected.test(fencing) && !dispatchToNext(fencing, fencers)) {
-        FencingResult result = new FencingResult(Outcome.FAILED, reason, null);
+        FencingResult result =
+            requireNonNullElse(fencing.failure, new FencingResult(Outcome.FAILED, reason, null));
         running.remove(fencing);
         history.record(fencing, result);
         failed.addAll(fencing.resultEvents(result));
@@ -424,6 +524,7 @@ public final class FencingCoordinator {
 
   /** Ends all fencings of a node because the operator has confirmed that it is down. */
   public List<PendingFencing> confirmed(String target) {
+    cancelHeadStart(target);
     List<PendingFencing> ended =
         running.stream().filter(fencing -> fencing.target().equals(target)).toList();
     running.removeAll(ended);

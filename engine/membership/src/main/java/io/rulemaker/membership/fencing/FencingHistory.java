@@ -18,20 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class FencingHistory {
   private static final int MAX_ENTRIES = 50;
 
-  /**
-   * The maximum number of times a rejoining node is fenced before operator intervention is
-   * required.
-   */
-  private static final int MAX_FENCING_ROUNDS = 3;
-
-  private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
-
-  /**
-   * The maximum time between two entries from different leaders that describe the same fencing, in
-   * ms.
-   */
-  private static final long DUPLICATE_WINDOW_MS = 2_000;
-
   public static final String CLUSTER = "the cluster";
   private static final String EARLIER_LEADER = "a previous leader";
 
@@ -87,7 +73,7 @@ public final class FencingHistory {
   }
 
   private static Fencing.@Nullable WatchdogWait watchdogWaitOf(FencingResult result) {
-    if (result.canceledByRejoin()) {
+    if (result.canceledByRejoin() && result.byWatchdog()) {
       return Fencing.WatchdogWait.CANCELED;
     }
     return result.succeeded() && result.byWatchdog() ? Fencing.WatchdogWait.ELAPSED : null;
@@ -132,33 +118,17 @@ public final class FencingHistory {
   }
 
   /**
-   * Returns whether a node has been fenced so many times recently that another fencing would not
-   * help. A fencing or confirmation by the operator resets the count.
+   * Returns the duration of the slowest fencing that a client has requested with the current
+   * devices, in ms; 0 if there was none. The cluster's own fencings can include a wait.
    */
-  public boolean isFencingFutile(String target) {
-    int rounds = 0;
-    Fencing last = null;
-    for (Fencing fencing : fencings) {
-      if (!fencing.target().equals(target)
-          || fencing.outcome().equals("failed")
-          || fencing.action().equals("on")) {
-        continue;
-      }
-      if (!fencing.origin().equals(CLUSTER) && !fencing.origin().equals(EARLIER_LEADER)) {
-        rounds = 0; // A client or operator requested this fencing.
-      } else if (self.wallMs() - fencing.atMs() < FENCING_ROUNDS_WINDOW_MS
-          && !isSame(last, fencing)) {
-        rounds++;
-      }
-      last = fencing;
-    }
-    return rounds >= MAX_FENCING_ROUNDS;
-  }
-
-  private static boolean isSame(@Nullable Fencing before, Fencing fencing) {
-    return before != null
-        && !before.origin().equals(fencing.origin())
-        && fencing.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
+  public long slowestTestMs() {
+    String devices = FencingDigest.of(disk.latest().requireCib());
+    return fencings.stream()
+        .filter(each -> devices.equals(each.deviceDigest()) && !each.action().equals("on"))
+        .filter(each -> !each.origin().equals(CLUSTER))
+        .mapToLong(Fencing::tookMs)
+        .max()
+        .orElse(0);
   }
 
   /**

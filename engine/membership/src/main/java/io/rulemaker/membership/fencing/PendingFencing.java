@@ -31,6 +31,8 @@ public final class PendingFencing {
   /** The stored CIB at the time at which the fencing began. */
   private final Element stored;
 
+  private final boolean hasDevices;
+
   /** The node that performs the fencing; null while it waits for an unfencing. */
   @Nullable String fencer;
 
@@ -42,6 +44,18 @@ public final class PendingFencing {
 
   /** Whether the target's service has restarted since the fencing began. */
   boolean targetRestarted;
+
+  /** The later instance of the target that has last asked to join; null if none has. */
+  @Nullable String returnedInstance;
+
+  /**
+   * The result of a failed fencing that stays pending until its rebooted target has joined, so that
+   * no retry hits that host first; null while a fencer works on it.
+   */
+  @Nullable FencingResult failure;
+
+  /** When that failure is reported even if the target has not joined, in ms. */
+  long reportAtMs;
 
   /** The CIB whose fence devices are used; null to use the stored CIB. */
   @Nullable Element proposed;
@@ -75,6 +89,7 @@ public final class PendingFencing {
       @Nullable String targetInstance,
       @Nullable Consumer<FencingResult> client) {
     this.stored = stored;
+    this.hasDevices = FencingDigest.hasDevices(stored);
     this.action = action;
     this.key = key;
     this.sent = action.request();
@@ -129,7 +144,28 @@ public final class PendingFencing {
     String kind = request().action();
     return target().equals(other.target())
         && (kind.equals(other.action()) || (kind.equals("off") && other.action().equals("reboot")))
-        && Objects.equals(instance, targetInstance);
+        && (Objects.equals(instance, targetInstance)
+            || (!targetRestarted && instance != null && instance.equals(returnedInstance)));
+  }
+
+  /** Returns whether this fencing has failed, and keeps another request from hitting its target. */
+  boolean holdsBack(FencingRequest other) {
+    return failure != null && !outdated && !other.unfences() && target().equals(other.target());
+  }
+
+  /** Returns whether this fencing is directed at an earlier instance than the given one. */
+  boolean precedes(String node, String instance) {
+    return !request().unfences() && target().equals(node) && !instance.equals(targetInstance);
+  }
+
+  /** Returns whether a fence device may be acting on the target. */
+  boolean callsDevices() {
+    return failure == null && (proposed != null || hasDevices);
+  }
+
+  /** Returns whether the target is still to be taken down. */
+  boolean isUnderWay() {
+    return !targetRestarted && failure == null && !request().unfences();
   }
 
   /** Returns whether a client requested this fencing of a known instance within its timeout. */
@@ -165,7 +201,12 @@ public final class PendingFencing {
   /** Returns the entry that shows this fencing as pending in the history. */
   Fencing toEntry() {
     String detail = fencer == null ? "waits for an unfencing" : "by " + fencer;
-    if (waitsForWatchdog()) {
+    if (failure != null) {
+      detail = "has failed, and is not retried while the rebooted node waits to join";
+    } else if (request().precedence() != null) {
+      detail +=
+          "; without a configured delay, a target that has power gets the time to fence first";
+    } else if (waitsForWatchdog()) {
       detail +=
           "; includes a watchdog wait of %s s unless a fence device succeeds"
               .formatted(request().watchdogMs() / 1000.0);

@@ -29,6 +29,7 @@ import io.rulemaker.membership.fencing.FencingHistory;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.membership.leader.registry.FencingPrecedence;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.LeaderWork;
@@ -62,6 +63,7 @@ final class ActionDispatcher {
   private final ExclusionGuard guard;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
+  private final FencingPrecedence precedence;
   private final Map<PerformOperation, Long> sentMs = new LinkedHashMap<>();
   private final Reservations reservations;
   private final List<Event> results = new ArrayList<>();
@@ -83,6 +85,7 @@ final class ActionDispatcher {
     this.guard = registry.guard();
     this.fencings = leader.fencings();
     this.promises = leader.promises();
+    this.precedence = leader.precedence();
   }
 
   /** Reports an action as refused, without retrying it when a holder is released. */
@@ -358,11 +361,11 @@ final class ActionDispatcher {
         null, term.number(), new FencingRequest(node, action, timeoutMs, 0, watchdogMs));
   }
 
-  /** Starts a fencing, unless the node is already down or repeated fencing has not helped. */
+  /** Starts a fencing, unless the node is already down. */
   void fence(FenceNode action) {
     String target = action.request().target();
     boolean unfences = action.request().unfences();
-    boolean connected = term.followers().has(target);
+
     if (!registry.mayRunResources(target)) {
       skip(
           action,
@@ -383,18 +386,15 @@ final class ActionDispatcher {
         && (registry.isRecorded(target) || !guard.holds(target).isEmpty())) {
       // A quorum may have fenced this incarnation, and recovered its resources elsewhere.
       skip(action, Outcome.HELD, target + " is not unfenced without quorum, unless it is rebooted");
-    } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
-      skip(
-          action,
-          Outcome.HELD,
-          target
-              + " is not fenced again, because the failure recurred after repeated fencing. Its"
-              + " other resources keep running. Repair and clean up the failed resource, or fence"
-              + " the node manually");
+
     } else {
       Invariant.check(
           !term.guard().isLeaseInDoubt(), "only a leader with a valid lease begins a fencing");
-      FencingRequest request = action.request().withWatchdogWait(promises.waitMs(target));
+      FencingRequest request =
+          action
+              .request()
+              .withWatchdogWait(promises.waitMs(target))
+              .withPrecedence(unfences ? null : precedence.of(target));
       fencings.begin(
           new FenceNode(action.key(), action.term(), request),
           FencingHistory.CLUSTER,

@@ -8,6 +8,7 @@ import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.LeaderWork;
@@ -33,6 +34,7 @@ final class ExecutorAdmission {
   private final StatusReplica replica;
   private final Term term;
   private final NodeRegistry registry;
+  private final FencingCoordinator fencings;
   private final StatusPublisher publisher;
   private final ControlLoop loop;
   private final Acknowledgements acknowledgements;
@@ -53,6 +55,7 @@ final class ExecutorAdmission {
     this.replica = leader.member().replica();
     this.term = leader.term();
     this.registry = leader.registry();
+    this.fencings = leader.fencings();
     this.publisher = leader.publisher();
     this.loop = loop;
     this.acknowledgements = acknowledgements;
@@ -105,6 +108,10 @@ final class ExecutorAdmission {
       return;
     }
     if (!term.followers().has(node, instance)) {
+      fencings.recordJoinRequest(node, instance);
+      if (fencings.isDeviceActing(node, instance, term.followers().has(node))) {
+        return;
+      }
       term.followers().addExecutor(node, instance);
       view.recordInstance(node, instance);
       long lastReport = request.acknowledged() + request.reports().size();

@@ -70,7 +70,7 @@ final class FencingHandler {
     if (ended != null) {
       ended(ended, FencingCoordinator.resultOf(ended, event));
     } else if (known) {
-      loop.publish(); // The fencing is being retried on another fencer.
+      loop.publish(); // It is retried on another fencer, or waits for its target to join.
     } else {
       List<Event> events = new ArrayList<>(inherit(event, targetInstance, true));
       if (events.contains(event) && event.confirmsTargetDown()) {

@@ -38,14 +38,24 @@ record JoinEvaluation(
     boolean assumesNodesDown) {
   /**
    * Returns whether a voter may become a follower. One whose removal is almost complete would be
-   * lost and fenced. A quarantined one votes again after each heartbeat, and is admitted later.
+   * lost and fenced. One that a watchdog or a device is about to reset votes again after each
+   * heartbeat, and is admitted later, or as soon as quorum is lost.
    */
   boolean isAdmissible(String node, VoteResponse vote) {
     return vote.term() == term.number()
         && term.isActive()
         && !memberChanges.isRemovalFinal(node)
         && !term.followers().has(node, vote.instance())
-        && (term.followers().has(node) || !fencings.isQuarantined(node));
+        && (term.followers().has(node) || !fencings.isQuarantined(node))
+        && !(term.quorate()
+            && fencings.isDeviceActing(node, vote.instance(), term.followers().has(node)));
+  }
+
+  /** Records a vote for this leader, whether or not the voter is admissible. */
+  void recordVote(String node, VoteResponse vote) {
+    if (vote.term() == term.number()) {
+      fencings.recordJoinRequest(node, vote.instance());
+    }
   }
 
   /**

@@ -211,7 +211,11 @@ public record Leadership(
   }
 
   private void runPeriodicTasks() {
+    context.precedence().update();
     broadcastHeartbeat();
+    if (fencings().hasFailureDue()) {
+      loop.submit(List.of());
+    }
     dispatcher.recallLost();
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
@@ -299,6 +303,7 @@ public record Leadership(
   /** Ends the leadership, and rejects pending configuration changes with the given reason. */
   public void end(String reason) {
     context.control().cancelTimers();
+    fencings().end();
     term().end();
     commands.dampening().end();
     member().out().cancel(Timers.HEARTBEAT);

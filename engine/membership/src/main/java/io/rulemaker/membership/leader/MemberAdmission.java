@@ -56,6 +56,7 @@ public final class MemberAdmission {
 
   /** Requests the state of a member whose vote arrives after the election has ended. */
   public void handleVote(String node, VoteResponse vote) {
+    joining.recordVote(node, vote);
     if (joining.isAdmissible(node, vote)) {
       fetch(node, vote);
     } else if (vote.statusTerm() == term.number() && vote.statusNumber() < replica.number()) {

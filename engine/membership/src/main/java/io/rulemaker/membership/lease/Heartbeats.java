@@ -9,6 +9,7 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.PreferredSurvivor;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
@@ -30,6 +31,7 @@ public final class Heartbeats {
   private final Quorum quorum;
   private final WitnessVote witness;
   private final StatusReplica replica;
+  private final PreferredSurvivor survivor;
   private final long term;
   private final Followers followers;
   private final CommittedCib committed;
@@ -61,6 +63,7 @@ public final class Heartbeats {
     this.witness = member.witness();
 
     this.replica = member.replica();
+    this.survivor = member.survivor();
     this.term = term;
     this.followers = followers;
     this.committed = committed;
@@ -133,7 +136,8 @@ public final class Heartbeats {
         fencings.targets(),
         self.lossDetectionMs(),
         watchdogsReleased,
-        followers.responseTimesMs());
+        followers.responseTimesMs(),
+        survivor.node());
   }
 
   /**

@@ -18,6 +18,7 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.PreferredSurvivor;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.Watchdogs;
@@ -40,6 +41,7 @@ final class LeaderMessageHandler {
   private final WitnessVote witness;
   private final Watchdogs watchdog;
   private final StatusReplica replica;
+  private final PreferredSurvivor survivor;
   private final Reports localReports;
   private final LocalActions localActions;
   private final LocalPolicies localPolicies;
@@ -60,6 +62,7 @@ final class LeaderMessageHandler {
     this.witness = member.witness();
     this.watchdog = member.watchdog();
     this.replica = member.replica();
+    this.survivor = member.survivor();
     this.localReports = member.localReports();
     this.localActions = member.localActions();
     this.localPolicies = member.localPolicies();
@@ -99,6 +102,9 @@ final class LeaderMessageHandler {
     }
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
 
+    if (previous == null || heartbeat.sentMs() >= previous.sentMs()) {
+      survivor.follow(heartbeat.survivor());
+    }
     long untilMs = abandonAtMs(previous, heartbeat);
     out.timer(Timers.LEADER_SILENT, untilMs - self.nowMs() + 1);
     if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {

@@ -155,8 +155,8 @@ public final class LocalWorker implements AutoCloseable {
       }
     } else if (output instanceof MemberOutput.Fence fence) {
       whenConfirmed(output, () -> fence(fence));
-    } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
-      whenConfirmed(output, () -> fencer.cancelWatchdogWait(wait.node()));
+    } else if (output instanceof MemberOutput.CancelFencingWait wait) {
+      whenConfirmed(output, () -> fencer.cancelWait(wait.node()));
     } else if (output instanceof MemberOutput.AdvanceTerm advance) {
       runner.advanceTerm(advance.term());
 

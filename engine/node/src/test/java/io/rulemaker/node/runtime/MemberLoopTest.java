@@ -47,7 +47,8 @@ class MemberLoopTest {
         List.of(),
         1_000,
         /* watchdogsReleased= */ true,
-        Map.of());
+        Map.of(),
+        null);
   }
 
   @Test

@@ -52,7 +52,12 @@ public final class FenceDeviceCoverage {
 
   /** Returns whether a device fences with SCSI persistent reservations. */
   public static boolean usesReservations(Primitive device) {
-    return RESERVATION_AGENTS.contains(device.config.agent().type());
+    return usesReservations(device.config.agent().type());
+  }
+
+  /** Returns whether an agent fences with SCSI persistent reservations. */
+  public static boolean usesReservations(String agent) {
+    return RESERVATION_AGENTS.contains(agent);
   }
 
   /**

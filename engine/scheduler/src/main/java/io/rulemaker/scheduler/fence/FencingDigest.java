@@ -46,6 +46,12 @@ public final class FencingDigest {
     return Integer.toHexString(text.toString().hashCode());
   }
 
+  /** Returns whether the configuration of a CIB has a fence device. */
+  public static boolean hasDevices(Element cib) {
+    return children(cib.child("configuration"), "resources").stream()
+        .anyMatch(resource -> collectDevices(resource, new HashSet<>()));
+  }
+
   /**
    * Returns whether a resource is or contains a fence device. Adds the id of each such resource to
    * {@code ids}.

@@ -7,6 +7,7 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
+import io.rulemaker.membership.leader.registry.FencingPrecedence;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
@@ -33,7 +34,8 @@ public record LeaderContext(
     StatusPublisher publisher,
     LeaderController control,
     NodeRegistry registry,
-    WatchdogPromises promises) {
+    WatchdogPromises promises,
+    FencingPrecedence precedence) {
 
   /** Creates the components for the term of an election that this member has won. */
   public static LeaderContext create(MemberContext member, Election won) {
@@ -62,6 +64,16 @@ public record LeaderContext(
     WatchdogPromises promises =
         new WatchdogPromises(member, term, committed, control, registry, fencings);
     return new LeaderContext(
-        member, start, committed, fencings, term, policies, publisher, control, registry, promises);
+        member,
+        start,
+        committed,
+        fencings,
+        term,
+        policies,
+        publisher,
+        control,
+        registry,
+        promises,
+        new FencingPrecedence(member, term, registry.guard(), fencings.history()));
   }
 }

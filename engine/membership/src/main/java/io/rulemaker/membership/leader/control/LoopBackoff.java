@@ -35,7 +35,7 @@ final class LoopBackoff {
       switch (due.timer().kind()) {
         case BACKOFF -> beginRound();
         case RECHECK, WAKE_UP -> reset();
-        case ACTION, DECIDE, GRACE, INHERITED -> {}
+        case ACTION, DECIDE, GRACE, INHERITED, FENCING_RETRY -> {}
       }
     } else if (!(event instanceof Event.HoldersChanged) && !isFailedFencing(event)) {
       reset();

@@ -1,0 +1,76 @@
+package io.rulemaker.membership.fencing;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of fence devices whose agent was killed or whose fencer was lost. The device may still
+ * act, and nobody will report it. A rebooted target that joined before then would be lost and
+ * fenced again, so it stays out for a time, which doubles until it exceeds the device's delay.
+ */
+final class UnansweredCalls {
+  /** How long after the exclusion a further unanswered call counts as a repetition, in ms. */
+  private static final long REPETITION_MS = 30 * 60_000L;
+
+  private static final int MAX_DOUBLINGS = 6;
+
+  /** One in so many retries gets more time. The others notice a repaired device sooner. */
+  private static final int RETRIES_PER_LONG_TIMEOUT = 4;
+
+  private static final class Target {
+    @Nullable String instance;
+    long untilMs;
+    int doublings;
+    int timeouts;
+
+    /** Whether a later instance has asked to join since the last call. */
+    boolean returned;
+  }
+
+  private final Map<String, Target> targets = new HashMap<>();
+
+  /** Records that the current fencer of a fencing has abandoned a call. */
+  void add(PendingFencing fencing, long nowMs) {
+    targets.values().removeIf(target -> nowMs - target.untilMs > REPETITION_MS);
+    Target target = targets.computeIfAbsent(fencing.target(), node -> new Target());
+    target.doublings = Math.min(MAX_DOUBLINGS, target.doublings + (target.returned ? 1 : 0));
+    target.returned = fencing.returnedInstance != null;
+    target.instance = fencing.targetInstance;
+    target.untilMs = nowMs + (fencing.request().timeoutMs() << target.doublings);
+    target.timeouts++;
+  }
+
+  void recordSuccess(String node) {
+    find(node).ifPresent(target -> target.timeouts = 0);
+  }
+
+  void recordJoinRequest(String node, String instance) {
+    find(node).ifPresent(target -> target.returned |= !instance.equals(target.instance));
+  }
+
+  /** Returns whether a service instance must stay out. The one that was targeted may rejoin. */
+  boolean excludes(String node, String instance, long nowMs) {
+    return find(node).filter(it -> nowMs < it.untilMs && !instance.equals(it.instance)).isPresent();
+  }
+
+  /** Returns whether a node has rebooted, and is waiting for the end of its exclusion. */
+  boolean isWaiting(String node, long nowMs) {
+    return find(node).filter(target -> nowMs < target.untilMs && target.returned).isPresent();
+  }
+
+  /** Returns the end of a node's exclusion, but at least the given time; in ms. */
+  long excludedUntilMs(String node, long earliestMs) {
+    return find(node).map(target -> Math.max(target.untilMs, earliestMs)).orElse(earliestMs);
+  }
+
+  /** Returns whether the next call should get more time, in case the device is only slow. */
+  boolean needsLongTimeout(String node) {
+    return find(node).filter(it -> it.timeouts % RETRIES_PER_LONG_TIMEOUT == 1).isPresent();
+  }
+
+  private Optional<Target> find(String node) {
+    return Optional.ofNullable(targets.get(node));
+  }
+}

@@ -1,0 +1,97 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.status.NodeState;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests hosts that are back before a slow device has acted on them, or has confirmed that. */
+class RebootDuringFencingTest {
+  private final ScriptedCluster cluster =
+      new ScriptedCluster(ScriptedCluster.cib(true, "c"), "a", "b", "c");
+
+  private void start() {
+    cluster.startAll();
+    cluster.settle();
+    cluster.fenced.clear();
+  }
+
+  /**
+   * Runs the cluster for ten minutes, in which a host boots whenever it has been off for a time.
+   */
+  private void runWithReboots(String node, int bootSeconds) {
+    ScriptedCluster.Machine host = cluster.machine(node);
+    int offSeconds = 0;
+    for (int second = 0; second < 600; second++) {
+      cluster.run(1_000);
+      offSeconds = host.up() ? 0 : offSeconds + 1;
+      if (offSeconds >= bootSeconds) {
+        host.start();
+      }
+    }
+  }
+
+  private void setDelays(int actSeconds, int confirmSeconds) {
+    cluster.virtual.fencer().setExtraLatency(actSeconds * 1_000L);
+    cluster.virtual.fencer().setConfirmDelay(confirmSeconds * 1_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, 0, 2", "30, 0, 20", "1, 40, 5", "20, 30, 10", "90, 0, 20", "5, 80, 10"})
+  void crashedMemberIsFencedOnce(int actSeconds, int confirmSeconds, int bootSeconds) {
+    start();
+    setDelays(actSeconds, confirmSeconds);
+
+    cluster.machine("c").powerOff();
+    runWithReboots("c", bootSeconds);
+
+    assertEquals(1, cluster.fenced.size(), cluster.fenced.toString());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void crashedExecutorIsFencedOnce() {
+    cluster.addExecutor("x");
+    start();
+    setDelays(30, 5);
+
+    cluster.machine("x").powerOff();
+    runWithReboots("x", 10);
+
+    assertEquals(1, cluster.fenced.size(), cluster.fenced.toString());
+    assertTrue(NodeState.of(cluster.machine("a").state().cib(), "x").hasJoined());
+  }
+
+  @Test
+  void fencingTestIsNotRepeatedIfHostBootsBeforeItIsConfirmed() {
+    start();
+    setDelays(2, 40);
+
+    cluster.machine("a").ask(new Command.FenceNow("c", "reboot"));
+    runWithReboots("c", 3);
+
+    assertEquals(1, cluster.fenced.size(), cluster.fenced.toString());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void rebootedMemberJoinsAtOnceIfQuorumNeedsIt() {
+    start();
+    setDelays(50, 0);
+    cluster.machine("c").powerOff();
+    cluster.run(5_000);
+    cluster.machine("c").start();
+    cluster.run(5_000);
+    assertFalse(NodeState.of(cluster.machine("a").state().cib(), "c").hasJoined());
+
+    cluster.machine("b").powerOff();
+    cluster.run(5_000);
+
+    assertTrue(cluster.machine("a").state().quorate(), cluster.describe());
+  }
+}
