@@ -3,8 +3,8 @@
   section: membership-changes
   edits:
     - class: io.rulemaker.controller.QuorumCounter
-      find: '&& (expected.before() == null || enough(present, expected.before()))'
-      replace: ''
+      find: 'expected.before() == null'
+      replace: 'true'
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
       find: 'quorum.isQuorum(votes) &&'
       replace: ''
@@ -118,8 +118,8 @@
   test: io.rulemaker.harness.sim.MemberChangesTest#rejectsRemovalOfUnknownMemberOrMemberNeededForQuorum
   edits:
     - class: io.rulemaker.membership.leader.replication.MemberChanges
-      find: 'Voters after = new Voters(remaining, null);'
-      replace: 'Voters after = new Voters(connected, null);'
+      find: 'Voters after = Voters.of(remaining,'
+      replace: 'Voters after = Voters.of(connected,'
     - class: io.rulemaker.membership.leader.replication.MemberChanges
       find: 'if (!other.equals(name))'
       replace: 'if (false)'

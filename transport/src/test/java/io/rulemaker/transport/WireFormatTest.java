@@ -147,7 +147,8 @@ class WireFormatTest {
         new Command.RemoveMember("web4"),
         new Command.ConfirmChange(),
         new Command.EnablePolicy("site.drl"),
-        new Command.Recover(),
+        new Command.Recover(List.of("web3")),
+        new Command.ChangeQuorum(Map.of("wait_for_all", "true")),
         new Command.Leave("web1"),
         new Command.StopCluster(),
         new Command.GetDiagnostics("web1", 5, 7, 0),
@@ -400,7 +401,9 @@ class WireFormatTest {
             List.of(
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
             List.of(KEY.toString()),
-            HOLDS));
+            HOLDS,
+            new QuorumCounter.Settings(
+                Map.of("web1", 2), false, true, true, "web1", 10_000, true)));
   }
 
   private static MemberMessage.StatusSnapshot status(Element cib) {

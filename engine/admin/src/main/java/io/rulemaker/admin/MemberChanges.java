@@ -12,6 +12,7 @@ import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.PeerLink;
@@ -22,6 +23,7 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /** Changes to the cluster membership and to the witness. */
@@ -131,13 +133,7 @@ public final class MemberChanges {
       }
       requestRemoval(context, node, true);
       context.note("Removing " + node + ": waiting for its resources to move away");
-      int timeoutSeconds = context.options().timeoutSeconds();
-      if (!ConvergenceWaiter.poll(timeoutSeconds, () -> requestRemoval(context, node, false))) {
-        throw TIMEOUT.exception(
-            "Timed out: %s has not left the cluster yet. See 'rulemaker status' for the reason.",
-            node);
-      }
-      context.completed("Removed member " + node);
+      awaitRemoval(context, node);
       Reply.State state = context.state();
       boolean needsBoth =
           Members.of(state.cib())
@@ -146,16 +142,36 @@ public final class MemberChanges {
       if (needsBoth && witness(state).isEmpty()) {
         context.note(
             "Quorum now requires both remaining members. To tolerate the failure of one, run"
-                + " 'rulemaker cluster witness add HOST'.");
+                + " 'rulemaker cluster witness add HOST', or with fence devices 'rulemaker cluster quorum two_node=true'.");
       }
-      if (!keepConfiguration && Cibs.nodeNames(state.cib()).contains(node)) {
-        context.edit(
-            (edit, current) -> {
-              edit.deleteNode(node);
-              return "Deleted the configuration of " + node;
-            });
+      if (!keepConfiguration) {
+        deleteConfiguration(context, node);
       }
     };
+  }
+
+  private static void awaitRemoval(ChangeContext context, String node) {
+    int timeoutSeconds = context.options().timeoutSeconds();
+    if (!ConvergenceWaiter.poll(timeoutSeconds, () -> requestRemoval(context, node, false))) {
+      throw TIMEOUT.exception(
+          "Timed out: %s has not left the cluster yet. See 'rulemaker status' for the reason.",
+          node);
+    }
+    context.completed("Removed member " + node);
+  }
+
+  private static void deleteConfiguration(ChangeContext context, String node) throws EditException {
+    if (Cibs.nodeNames(context.state().cib()).contains(node)) {
+      context.edit(
+          (edit, current) -> {
+            edit.deleteNode(node);
+            return "Deleted the configuration of " + node;
+          });
+    }
+  }
+
+  private static boolean isMember(ChangeContext context, String node) {
+    return Members.of(context.state().cib()).filter(all -> all.names().contains(node)).isPresent();
   }
 
   /**
@@ -167,11 +183,7 @@ public final class MemberChanges {
     if (reply.isRefused(Reply.Kind.NO_LEADER)) {
       return false;
     }
-    boolean removed =
-        !first
-            && Members.of(context.state().cib())
-                .filter(all -> all.names().contains(node))
-                .isEmpty();
+    boolean removed = !first && !isMember(context, node);
     if (!removed && !(reply instanceof Reply.Done)) {
       throw AdminException.of(reply);
     }
@@ -243,28 +255,44 @@ public final class MemberChanges {
     return state.links().stream().filter(link -> link.node().equals(PeerLink.WITNESS)).findFirst();
   }
 
-  /** Restores quorum after most members have lost their data. Requires the force option. */
-  public static Change recover() {
+  /**
+   * Restores quorum after most members have lost their data. Requires the force option.
+   *
+   * @param lost the members that are permanently lost, and are removed
+   */
+  public static Change recover(List<String> lost) {
     return context -> {
       Reply.State state = context.state();
       if (state.quorate()) {
         throw INVALID_INPUT.exception(
-            "Cannot recover: the cluster has quorum, and restored members catch up automatically.");
+            lost.isEmpty()
+                ? "Cannot recover: the cluster has quorum, and restored members catch up automatically."
+                : "Cannot recover: the cluster has quorum. Remove a lost member with 'rulemaker fence confirm NODE --force' and 'rulemaker cluster remove NODE'.");
       }
       if (!context.options().force()) {
         throw UNCONFIRMED.exception(
-            "This would continue from configuration version %s with the members %s, and discard all"
+            "This would continue from configuration version %s with the members %s, %sand discard all"
                 + " later changes. Make sure that every other member is powered off, then confirm"
                 + " with --force.",
-            CibVersion.of(state.cib()).configuration(), state.members());
+            CibVersion.of(state.cib()).configuration(),
+            state.members(),
+            lost.isEmpty() ? "" : "remove " + lost + " permanently, ");
       }
-      context.completed(context.connection().ask(new Command.Recover(), Reply.Done.class).text());
+      context.completed(
+          context.connection().ask(new Command.Recover(lost), Reply.Done.class).text());
       if (!ConvergenceWaiter.poll(QUORUM_TIMEOUT_SECONDS, () -> context.state().quorate())) {
         throw TIMEOUT.exception(
             "The cluster has no quorum yet. Run 'rulemaker status' to see which members it"
                 + " waits for.");
       }
       context.note("The cluster has quorum.");
+      for (String node : new TreeSet<>(lost)) {
+        if (isMember(context, node)) {
+          context.connection().ask(new Command.ConfirmDown(node));
+        }
+        awaitRemoval(context, node);
+        deleteConfiguration(context, node);
+      }
     };
   }
 }

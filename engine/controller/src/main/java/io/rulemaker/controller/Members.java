@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member list. Initially, each node reads the members from its own configuration file. After
- * the first membership change, the list is stored as an attribute of the CIB root, so that it is
- * replicated and the newest copy takes precedence.
+ * The member list. Initially, each node reads the members from its own configuration file. The
+ * first commit stores the list as an attribute of the CIB root, so that it is replicated and the
+ * newest copy takes precedence.
  *
  * <p>A member may send messages and follow a leader. The set of members whose votes are expected
  * ({@link Voters}) is stored and changed separately.
@@ -238,6 +238,10 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
 
   private boolean isTaken(int rank) {
     return all.values().stream().anyMatch(member -> member.number() % RANK_LIMIT == rank);
+  }
+
+  public Members withTwoNode(boolean enabled) {
+    return new Members(all, next, enabled);
   }
 
   /** Returns a member's rank, which keeps its term numbers distinct from those of other members. */

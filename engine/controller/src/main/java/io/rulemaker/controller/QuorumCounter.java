@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the votes of the connected members (L-33); policies determine how many are needed. */
 public final class QuorumCounter {
   private final PolicySet policies;
-  private final Settings settings;
+
   private final Set<String> recovering = new HashSet<>();
   private Members members;
   private Voters voters;
@@ -28,7 +28,8 @@ public final class QuorumCounter {
   private final Set<String> sawAll = new HashSet<>();
 
   /**
-   * The vote counting settings.
+   * The members and the quorum section of a node's own file, which apply until a leader has
+   * committed the {@link Members} and the {@link QuorumOptions}.
    *
    * @param votes the votes of each member ({@code quorum_votes}); usually one
    * @param twoNode whether a single vote is a quorum in a two-node cluster, once both members have
@@ -78,24 +79,17 @@ public final class QuorumCounter {
       return votes.keySet();
     }
 
-    /** Sums the votes of the given nodes. A witness or a member added later has one vote. */
-    private int votesOf(Collection<String> nodeNames) {
-      return nodeNames.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
-    }
-
-    private String breaker(Set<String> counted) {
-      return tieBreaker != null && counted.contains(tieBreaker)
-          ? tieBreaker
-          : new TreeSet<>(counted)
-              .stream().filter(name -> !Voters.isWitness(name)).findFirst().orElse("");
+    public QuorumOptions options() {
+      return new QuorumOptions(
+          votes, waitForAll, autoTieBreaker, tieBreaker, lastManStandingMs, allowDownscale, false);
     }
   }
 
   public QuorumCounter(PolicySet policies, Settings settings) {
     this.policies = policies;
-    this.settings = settings;
+
     this.members = Members.first(settings.members(), Map.of(), settings.twoNode());
-    this.voters = new Voters(settings.members(), null);
+    this.voters = Voters.of(settings.members(), settings.options());
   }
 
   /** Returns the member list that was last passed to {@link #expect}, or the initial list. */
@@ -200,11 +194,17 @@ public final class QuorumCounter {
 
   /** Returns whether the present members would have quorum among the expected voters. */
   public boolean enough(Collection<String> present, Voters expected) {
-    return enough(present, expected.members())
-        && (expected.before() == null || enough(present, expected.before()));
+    return enough(present, expected.members(), expected.options())
+        && (expected.before() == null
+            || enough(present, expected.before(), expected.optionsBefore()));
   }
 
-  private boolean enough(Collection<String> present, Set<String> counted) {
+  private boolean enough(Collection<String> present, Set<String> counted, QuorumOptions settings) {
+    if (settings.provisional()
+        && !settings.countsMajority()
+        && !enough(present, counted, QuorumOptions.DEFAULT)) {
+      return false;
+    }
     Set<String> seen = new HashSet<>(present);
     seen.retainAll(counted);
     seen.removeAll(recovering);
@@ -217,7 +217,7 @@ public final class QuorumCounter {
             isTwoNodeQuorum(counted),
             settings.waitForAll(),
             sawAll(present),
-            settings.autoTieBreaker() && seen.contains(settings.breaker(counted)));
+            settings.tieBreakerAmong(counted).filter(seen::contains).isPresent());
     VotesNeeded needed = policies.askOne(Phase.CONTROL, partition, VotesNeeded.class);
     int votes =
         switch (needed.rule()) {
@@ -240,6 +240,7 @@ public final class QuorumCounter {
    * @param stableMs how long the membership has been unchanged, in ms
    */
   public Set<String> wanted(Collection<String> present, Collection<String> leaving, long stableMs) {
+    QuorumOptions settings = voters.options();
     Set<String> connected = new TreeSet<>(present);
     connected.retainAll(members.names());
     Set<String> staying = new TreeSet<>(connected);

@@ -58,7 +58,7 @@ class QuorumCounterTest {
                 /* waitForAll= */ true,
                 /* autoTieBreaker= */ false,
                 null));
-    votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
+    votes.expect(votes.members(), Voters.of(Set.of("a", "b", "c"), votes.voters().options()));
 
     assertFalse(count(votes, List.of("a", "b")));
     assertTrue(count(votes, List.of("a", "b", "c")));
@@ -68,7 +68,7 @@ class QuorumCounterTest {
   @Test
   void newMemberBecomesVoterOnlyAfterItHasCaughtUp() {
     QuorumCounter votes = counter(Settings.majorityOf(FOUR));
-    votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
+    votes.expect(votes.members(), Voters.of(Set.of("a", "b", "c"), votes.voters().options()));
     votes.setRecovering("c", true);
     votes.setRecovering("d", true);
     assertEquals(Set.of("a", "b", "c"), votes.wanted(FOUR, List.of(), 0));

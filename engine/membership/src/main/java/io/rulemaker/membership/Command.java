@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -299,11 +300,28 @@ public sealed interface Command extends Message {
   }
 
   /**
+   * Changes quorum settings. {@code two_node} must be changed on its own.
+   *
+   * @param settings the new values by option name; an empty one restores the default
+   */
+  record ChangeQuorum(Map<String, String> settings) implements Command {
+    public ChangeQuorum {
+      settings = Require.all(settings, "settings");
+    }
+  }
+
+  /**
    * Declares the configuration of the receiving member authoritative and restores the votes of all
    * connected members that are recovering. Changes that only other members have stored are lost.
    * This command is not forwarded, and it is rejected in a partition with quorum.
+   *
+   * @param lost the members that are permanently lost and powered off, and are removed
    */
-  record Recover() implements Command {}
+  record Recover(List<String> lost) implements Command {
+    public Recover {
+      lost = Require.copyOrEmpty(lost, "lost");
+    }
+  }
 
   /**
    * Confirms manually that a node is down (L-32). The cluster trusts the operator and does not

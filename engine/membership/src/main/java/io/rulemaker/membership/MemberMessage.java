@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.status.NodeState;
@@ -124,6 +125,7 @@ public sealed interface MemberMessage extends Message {
    * @param reports its unacknowledged reports, oldest first
    * @param pendingActions the keys of the actions pending on it
    * @param holds the resources that may be active on it, after all of its reports
+   * @param file the members and the quorum settings in its own file
    */
   record FetchResponse(
       long number,
@@ -133,7 +135,8 @@ public sealed interface MemberMessage extends Message {
       long acknowledged,
       List<Report> reports,
       List<String> pendingActions,
-      List<Hold> holds)
+      List<Hold> holds,
+      QuorumCounter.@Nullable Settings file)
       implements MemberMessage {
     public FetchResponse {
       Require.present(vote, "vote");
@@ -148,7 +151,7 @@ public sealed interface MemberMessage extends Message {
     /** Returns a copy with a repetition of the vote, whose send time is more recent. */
     public FetchResponse withVote(VoteResponse repeated) {
       return new FetchResponse(
-          number, repeated, cib, status, acknowledged, reports, pendingActions, holds);
+          number, repeated, cib, status, acknowledged, reports, pendingActions, holds, file);
     }
 
     /** Returns the number of the sender's last report. */

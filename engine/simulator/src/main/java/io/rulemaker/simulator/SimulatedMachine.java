@@ -133,6 +133,11 @@ public final class SimulatedMachine {
     return quorum;
   }
 
+  /** Edits the quorum settings in this machine's node file. Takes effect at the next start. */
+  public void setQuorum(QuorumCounter.Settings edited) {
+    quorum = edited;
+  }
+
   RandomChoices random() {
     return random;
   }

@@ -169,7 +169,9 @@ class AccessTest {
         "add a member: ",
         new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
     commands.put("remove a member: ", new Command.RemoveMember("c"));
-    commands.put("recover: ", new Command.Recover());
+    commands.put(
+        "change the quorum settings: ", new Command.ChangeQuorum(Map.of("wait_for_all", "true")));
+    commands.put("recover: ", new Command.Recover(List.of()));
     commands.put("leave: ", new Command.Leave("c"));
     commands.put("stop the cluster: ", new Command.StopCluster());
     commands.put("confirm a change: ", new Command.ConfirmChange());

@@ -72,13 +72,13 @@ class MemberListTest {
   }
 
   @Test
-  void rejectedChangeStoresNoList() {
+  void rejectedChangeStoresNoMember() {
     Command.MemberAddress extraLink = new Command.MemberAddress("d", List.of("10.0.0.4:7800"));
 
     Reply reply = a.answer(new Command.AddMembers(List.of(extraLink)));
     cluster.settle();
 
     assertTrue(reply.isRefused(Reply.Kind.INVALID), reply::toString);
-    assertFalse(hasStored(a, "a"));
+    assertFalse(hasStored(a, "d"));
   }
 }

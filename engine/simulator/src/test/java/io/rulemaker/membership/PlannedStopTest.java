@@ -182,7 +182,7 @@ class PlannedStopTest {
     cluster.machines.values().forEach(ScriptedCluster.Machine::kill);
     List.of("a", "b").forEach(node -> cluster.machine(node).disk(backup.restored()));
     start("a", "b");
-    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(new Command.Recover()));
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(new Command.Recover(List.of())));
     cluster.run(60_000);
     assertEquals(Set.of("c"), fenced());
   }

@@ -24,7 +24,7 @@ class RecoveryTest {
 
   private String refusalOfRecovery(String node) {
     return assertInstanceOf(
-            Reply.Refused.class, cluster.machine(node).answer(new Command.Recover()))
+            Reply.Refused.class, cluster.machine(node).answer(new Command.Recover(List.of())))
         .text();
   }
 
@@ -52,7 +52,7 @@ class RecoveryTest {
         List.of("a", "b"),
         cluster.machine("a").state().voting().recovering().stream().sorted().toList());
 
-    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.Recover()));
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.Recover(List.of())));
     cluster.settle();
     assertTrue(cluster.machine("a").state().quorate());
   }
@@ -74,7 +74,7 @@ class RecoveryTest {
     cluster.run(3_000);
     cluster.machine("c").diskWorks(true);
 
-    assertInstanceOf(Reply.Done.class, cluster.machine("c").answer(new Command.Recover()));
+    assertInstanceOf(Reply.Done.class, cluster.machine("c").answer(new Command.Recover(List.of())));
     cluster.settle();
 
     assertEquals("17", CibQueries.property(cluster.machine("a").disk().cib(), "batch-limit"));

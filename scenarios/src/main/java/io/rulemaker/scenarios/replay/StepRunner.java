@@ -115,7 +115,8 @@ record StepRunner(
         machine.disk().replace(content);
       }
     } else if (action instanceof Recover a) {
-      cluster.ask(up(List.of(a.node()), "runs disaster recovery").get(0), new Command.Recover());
+      cluster.ask(
+          up(List.of(a.node()), "runs disaster recovery").get(0), new Command.Recover(List.of()));
     } else {
       return false;
     }

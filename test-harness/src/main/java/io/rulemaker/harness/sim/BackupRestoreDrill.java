@@ -76,7 +76,7 @@ record BackupRestoreDrill(
     asked
         .service()
         .ask(
-            new Command.Recover(),
+            new Command.Recover(List.of()),
             reply -> {
               if (!(reply instanceof Reply.Done)) {
                 throw new InvariantViolation(

@@ -123,7 +123,7 @@ final class DiskLossFaults {
         && cluster.machines().stream().allMatch(SimulatedMachine::serves)) {
       cluster
           .machines()
-          .forEach(member -> member.service().ask(new Command.Recover(), reply -> {}));
+          .forEach(member -> member.service().ask(new Command.Recover(List.of()), reply -> {}));
     }
   }
 

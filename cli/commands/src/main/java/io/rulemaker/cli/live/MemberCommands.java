@@ -1,7 +1,10 @@
 package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.MemberChanges;
+import io.rulemaker.admin.QuorumSettings;
 import io.rulemaker.admin.change.ChangeOptions;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,12 +39,41 @@ public final class MemberCommands extends ClusterChangeCommand {
   }
 
   @Command(
+      name = "quorum",
+      description = {
+        "Show or change the quorum settings of the running cluster. No service is restarted.",
+        "Example: rulemaker cluster quorum auto_tie_breaker=true quorum_votes=s1:2,s2:2"
+      })
+  static void quorum(
+      @Mixin LiveSession session,
+      @Parameters(
+              paramLabel = "NAME=VALUE",
+              description =
+                  "Option to change: two_node, wait_for_all, auto_tie_breaker, auto_tie_breaker_node,"
+                      + " last_man_standing, last_man_standing_window, allow_downscale or"
+                      + " quorum_votes. An empty value restores the default.")
+          Map<String, String> settings) {
+    session.requireRunningCluster("cluster quorum");
+    if (settings != null) {
+      session.apply(QuorumSettings.change(settings), ChangeOptions.DEFAULT);
+      return;
+    }
+    session.output.rejectXml();
+    Map<String, String> values = QuorumSettings.of(session.admin().state());
+    session.output.show(
+        values,
+        values.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList());
+  }
+
+  @Command(
       name = "recover",
       description = {
         "Restore quorum after most or all members lost their data or were restored from a backup."
             + " The cluster continues from this member's configuration.",
         "Start every surviving and restored member first, then run this command on one of"
-            + " them. Any change that is not stored on a connected member is lost."
+            + " them. Any change that is not stored on a connected member is lost.",
+        "If a majority of the members is permanently lost, verify that those hosts are powered off,"
+            + " and specify them with --lost. Never start them again with their old data."
       },
       exitCodeList = {
         "0:the cluster has quorum again",
@@ -60,7 +92,15 @@ public final class MemberCommands extends ClusterChangeCommand {
               names = "--force",
               description =
                   "Confirm the recovery, and accept that recent configuration changes may be lost.")
-          boolean force) {
-    session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
+          boolean force,
+      @Option(
+              names = "--lost",
+              paramLabel = "NODE",
+              split = ",",
+              description = "Remove these members, which are permanently lost and powered off.")
+          List<String> lost) {
+    session.apply(
+        MemberChanges.recover(lost == null ? List.of() : lost),
+        ChangeOptions.DEFAULT.withForce(force));
   }
 }

@@ -32,8 +32,9 @@ public record QuorumStatus(
     Map<String, String> members) {
 
   public static QuorumStatus of(Reply.State state) {
-    Set<String> voters =
-        Voters.of(state.cib(), new TreeSet<>(Cibs.nodeNames(state.cib()))).members();
+    Voters stored = Voters.of(state.cib(), new TreeSet<>(Cibs.nodeNames(state.cib())));
+    Set<String> voters = stored.members();
+    int expected = stored.options().votesOf(voters);
     List<String> present = new ArrayList<>(state.members());
     present.retainAll(voters);
     present.removeAll(state.voting().recovering());
@@ -52,9 +53,9 @@ public record QuorumStatus(
         state.node(),
         state.leader(),
         state.quorate(),
-        voters.size(),
-        present.size(),
-        twoNode ? 1 : voters.size() / 2 + 1,
+        expected,
+        stored.options().votesOf(present),
+        twoNode ? 1 : expected / 2 + 1,
         twoNode,
         members);
   }

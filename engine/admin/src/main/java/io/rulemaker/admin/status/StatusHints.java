@@ -97,7 +97,10 @@ record StatusHints(Reply.State state, Cluster cluster) {
           "No quorum without %s. Fix the authentication failure that 'rulemaker cluster links' reports."
               .formatted(missing));
     }
-    String advice = "A majority of the " + members.size() + " members must be connected.";
+    String advice =
+        "A majority of the "
+            + members.size()
+            + " members must be connected. If too many are permanently lost, see 'rulemaker cluster recover --help'.";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
       missing += " or the witness";
       advice =

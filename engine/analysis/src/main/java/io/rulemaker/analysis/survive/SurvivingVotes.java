@@ -44,7 +44,8 @@ final class SurvivingVotes {
                 null)
             : settings;
     this.counter = new QuorumCounter(cluster.policies, used);
-    Set<String> voters = new TreeSet<>(Voters.of(cluster.cib, names).members());
+    Voters stored = Voters.read(cluster.cib, names, used.options());
+    Set<String> voters = new TreeSet<>(stored.members());
     // A new witness gets its vote only to break a tie, and only while all members are connected.
     if (voters.stream().noneMatch(Voters::isWitness)
         && voters.size() % 2 == 0
@@ -54,7 +55,7 @@ final class SurvivingVotes {
     }
     counter.expect(
         Members.of(cluster.cib).orElse(new Members(Map.of(), 0, used.twoNode())),
-        new Voters(voters, null));
+        Voters.of(voters, stored.options()));
     counter.recordAllMembersSeen();
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.SurvivalVerdict;
@@ -10,7 +11,6 @@ import io.rulemaker.scheduler.config.DiskHealth;
 import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Corrects a survival verdict, because the failure simulation assumes that all members vote. */
@@ -34,15 +34,20 @@ public final class UnwritableMembers {
     }
     Set<String> initial = facts.quorum() == null ? Set.copyOf(connected) : facts.quorum().members();
     Set<String> members = Members.of(cib).map(Members::names).orElse(initial);
-    Set<String> voters = Voters.of(cib, members).members();
+    Voters stored =
+        Voters.read(
+            cib,
+            members,
+            facts.quorum() == null ? QuorumOptions.DEFAULT : facts.quorum().options());
+    Set<String> voters = stored.members();
     List<String> available =
         voters.stream()
             .filter(voter -> Voters.isWitness(voter) ? witnessVotes : connected.contains(voter))
             .filter(voter -> !unwritable.contains(voter))
             .toList();
-    IntSummaryStatistics votes = votesOf(available, facts);
+    IntSummaryStatistics votes = votesOf(available, stored.options());
     if (available.isEmpty()
-        || 2 * (votes.getSum() - votes.getMax()) <= votesOf(voters, facts).getSum()) {
+        || 2 * (votes.getSum() - votes.getMax()) <= stored.options().votesOf(voters)) {
       return SurvivalVerdict.no(DiskHealth.describe(unwritable));
     }
     // The next leader considers these members lost, in addition to the failure.
@@ -55,8 +60,7 @@ public final class UnwritableMembers {
         : verdict;
   }
 
-  private static IntSummaryStatistics votesOf(Collection<String> voters, RuntimeFacts facts) {
-    Map<String, Integer> weights = facts.quorum() == null ? Map.of() : facts.quorum().votes();
-    return voters.stream().mapToInt(voter -> weights.getOrDefault(voter, 1)).summaryStatistics();
+  private static IntSummaryStatistics votesOf(Collection<String> voters, QuorumOptions options) {
+    return voters.stream().mapToInt(voter -> options.votesOf(List.of(voter))).summaryStatistics();
   }
 }

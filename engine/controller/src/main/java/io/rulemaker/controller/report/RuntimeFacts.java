@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param links the number of networks between members; 0 if unknown
  * @param detectionMs the time to detect a node failure, in ms, unless the CIB sets it
  * @param fencingMs the duration of a fencing operation, in ms
- * @param quorum the members' quorum settings; null for the defaults of a new cluster
+ * @param quorum the quorum settings of this node's file, for a CIB that has none; null for the
+ *     defaults of a new cluster
  */
 public record RuntimeFacts(int links, long detectionMs, long fencingMs, @Nullable Settings quorum) {
   /** Typical values, used when no running cluster can be queried. */

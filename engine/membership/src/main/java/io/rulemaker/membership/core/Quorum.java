@@ -3,6 +3,7 @@ package io.rulemaker.membership.core;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
@@ -52,7 +53,8 @@ public final class Quorum {
   }
 
   public Voters votersOf(Element cib) {
-    return Voters.of(cib, membersOf(cib).names());
+    return Voters.read(
+        cib, membersOf(cib).names(), self.settings().quorum().options().asProvisional());
   }
 
   /**
@@ -108,13 +110,9 @@ public final class Quorum {
 
   /** Checks a quorum without the policies that have determined it. */
   private void checkQuorum(Collection<String> present) {
-    long expected = 0;
-    long counted = 0;
-    for (String voter : voters().members()) {
-      int votes = self.settings().quorum().votes().getOrDefault(voter, 1);
-      expected += votes;
-      counted += present.contains(voter) ? votes : 0;
-    }
+    QuorumOptions options = voters().options();
+    long expected = options.votesOf(voters().members());
+    long counted = options.votesOf(voters().members().stream().filter(present::contains).toList());
     if (counter.usesTwoNodeQuorum()) {
       Invariant.check(
           counted == expected || counter.sawAll(present),
@@ -160,8 +158,13 @@ public final class Quorum {
 
   /** Returns whether the given members would form a quorum once all members have been seen. */
   public boolean isQuorumWithoutWaitForAll(Collection<String> present) {
+    return isQuorumWithoutWaitForAll(present, voters());
+  }
+
+  /** Returns whether the given members would form a quorum of other voters. */
+  public boolean isQuorumWithoutWaitForAll(Collection<String> present, Voters expected) {
     QuorumCounter unrestricted = new QuorumCounter(rules, self.settings().quorum());
-    unrestricted.expect(members(), voters());
+    unrestricted.expect(members(), expected);
     unrestricted.recordAllMembersSeen();
     return unrestricted.enough(present);
   }

@@ -13,6 +13,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.MemberChanges;
+import io.rulemaker.membership.leader.replication.QuorumChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
@@ -29,6 +30,7 @@ public record CommandHandler(
     NodeRegistry registry,
     Replication replication,
     MemberChanges memberChanges,
+    QuorumChanges quorumChanges,
     ControlLoop loop,
     FencingHandler fencing,
     Dampening dampening) {
@@ -72,6 +74,8 @@ public record CommandHandler(
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
+    } else if (command instanceof Command.ChangeQuorum request) {
+      quorumChanges.change(request.settings(), client);
     } else if (command instanceof Command.Leave request) {
       leave(request.node(), client);
     } else if (command instanceof Command.StopCluster) {

@@ -220,6 +220,7 @@ public record Leadership(
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
     blockedChanges.check();
+    context.files().reportDifferences();
     loop.commitIfStored(); // The wait for a disk that does not respond may have ended.
     if (!term().guard().isLeaseInDoubt() && !term().guard().isDeciding()) {
       loop.updatePromises();

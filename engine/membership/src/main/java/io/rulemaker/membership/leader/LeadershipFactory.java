@@ -4,6 +4,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.replication.MemberChanges;
+import io.rulemaker.membership.leader.replication.QuorumChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 
@@ -40,6 +41,7 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
             leader.registry(),
             replication,
             memberChanges,
+            new QuorumChanges(leader, replication),
             loop,
             fencing,
             dampening);

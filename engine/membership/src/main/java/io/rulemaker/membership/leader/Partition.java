@@ -11,6 +11,7 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.QuorumFiles;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
@@ -29,6 +30,7 @@ public final class Partition {
   private final FencingCoordinator fencings;
   private final NodeRegistry registry;
 
+  private final QuorumFiles files;
   private final ControlLoop loop;
   private final Reelection reelection;
 
@@ -47,6 +49,7 @@ public final class Partition {
     this.fencings = leader.fencings();
     this.registry = leader.registry();
 
+    this.files = leader.files();
     this.loop = loop;
     this.reelection = reelection;
     this.assumesMissingNodesDown = leader.start().assumesMissingNodesDown();
@@ -72,6 +75,7 @@ public final class Partition {
     term.followers().add(node, state.vote(), Followers.LONG_AGO_MS);
     term.snapshots().forget(node);
     registry.admit(node, state);
+    files.add(node, state);
     quorum.counter().setAllMembersSeen(node, state.vote().allMembersSeen());
     count();
     // If quorum depends on the new follower, defer work until its first heartbeat response.

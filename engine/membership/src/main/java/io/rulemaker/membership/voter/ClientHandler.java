@@ -72,8 +72,8 @@ final class ClientHandler {
           new MemberOutput.BuildReply(
               captureState(new Voting(recovery.members(), witness.verdict())),
               reply -> new MemberOutput.ClientResponse(request, reply)));
-    } else if (command instanceof Command.Recover) {
-      disasterRecovery.run(reply -> requests.reply(request, reply));
+    } else if (command instanceof Command.Recover recover) {
+      disasterRecovery.run(recover.lost(), reply -> requests.reply(request, reply));
     } else if (command.requestsShutdownOf(self.name())
         || command.equals(new Command.Leave(self.name()))) {
       shutDown(request, command);

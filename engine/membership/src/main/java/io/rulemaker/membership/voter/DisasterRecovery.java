@@ -1,6 +1,9 @@
 package io.rulemaker.membership.voter;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumOptions;
+import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
@@ -16,6 +19,9 @@ import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +44,13 @@ record DisasterRecovery(
   /** The number of terms to skip: enough for a million elections since the backup. */
   private static final long SKIPPED_TERMS = 1L << 26;
 
-  /** Recovers the cluster if that is necessary and possible, and replies to the client. */
-  void run(Consumer<Reply> client) {
-    Reply refusal = refusal();
+  /**
+   * Recovers the cluster if that is necessary and possible, and replies to the client.
+   *
+   * @param lost the members that lose their votes at once, and are then removed as usual
+   */
+  void run(List<String> lost, Consumer<Reply> client) {
+    Reply refusal = refusal(lost);
     if (refusal != null) {
       client.accept(refusal);
       return;
@@ -52,9 +62,34 @@ record DisasterRecovery(
     disk.promise(term, problem -> {});
     NodeRecords nodes = NodeRecords.of(cib);
     // A node that was down may have rejoined in a lost version.
-    nodes.with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten).writeTo(cib);
+    nodes
+        .with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten)
+        .with(lost, NodeRecord::confirmedDown)
+        .writeTo(cib);
+    if (!lost.isEmpty()) {
+      Members members = quorum.membersOf(cib);
+      for (String member : lost) {
+        members = members.withMemberRemoving(member);
+      }
+      votersWithout(lost, cib).writeTo(cib);
+      members.writeTo(cib);
+    }
     disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
+  }
+
+  /** The witness may be lost too. Otherwise it gets its vote again if that is needed. */
+  private Voters votersWithout(List<String> lost, Element cib) {
+    Voters before = quorum.votersOf(cib);
+    Set<String> staying = new TreeSet<>(quorum.membersOf(cib).names());
+    staying.removeAll(lost);
+    Set<String> voters = before.memberNames();
+    voters.addAll(view.members());
+    voters.retainAll(staying);
+    QuorumOptions options = before.options().limitedTo(staying);
+    return Voters.of(
+        voters,
+        options.provisional() || options.votesOf(voters) == 0 ? QuorumOptions.DEFAULT : options);
   }
 
   /** A leader may have failed to store the configuration that it has adopted from a follower. */
@@ -81,12 +116,13 @@ record DisasterRecovery(
     }
     // Do not wait for the absent members: by requesting recovery, the operator has confirmed that
     // they are down.
+    quorum.adopt(disk.durable());
     quorum.counter().recordAllMembersSeen();
     campaigner.seekLeader();
     return new Reply.Done("Recovered from the configuration of " + self.name());
   }
 
-  private @Nullable Reply refusal() {
+  private @Nullable Reply refusal(List<String> lost) {
     Follower following = state.follower();
     if (state.isQuorate()) {
       return invalid("the cluster has quorum, and restored members catch up automatically.");
@@ -97,14 +133,24 @@ record DisasterRecovery(
     if (state.current() instanceof Voted || state.election() != null || disk.isBusy()) {
       return temporary("an election is in progress.");
     }
+    Element cib = newestDocument().requireCib();
+    Set<String> members = quorum.membersOf(cib).names();
+    for (String member : lost) {
+      if (!members.contains(member)) {
+        return invalid("'" + member + "' is not one of the members " + members + ".");
+      } else if (view.members().contains(member)) {
+        return invalid("'" + member + "' is connected, so it is not lost.");
+      }
+    }
+    Voters voters = lost.isEmpty() ? quorum.voters() : votersWithout(lost, cib);
     if (!quorum.includesSelf()
         || view.isIsolated()
-        || !quorum.isQuorumWithoutWaitForAll(witness.withKnownWitness(view.members()))) {
+        || !quorum.isQuorumWithoutWaitForAll(witness.withKnownWitness(view.members()), voters)) {
       return new Reply.Refused(
           Reply.Kind.NO_QUORUM,
           "Cannot recover: the connected members "
               + view.members()
-              + " are too few for a quorum. Restore and start more members first.");
+              + " are too few for a quorum. Restore and start more members first, or specify those that are permanently lost with --lost.");
     }
     if (witness.isHeldByAnother()) {
       return temporary("another member holds the vote of the witness, so it may be running.");

@@ -201,7 +201,8 @@ final class VoteRequestHandler {
             localReports.acknowledged(),
             localReports.unacknowledged(),
             localActions.pendingKeys(),
-            localActions.holdings().all()));
+            localActions.holdings().all(),
+            self.settings().quorum()));
   }
 
   private @Nullable StatusSnapshot status(StatusScope scope) {

@@ -1,5 +1,7 @@
 package io.rulemaker.node.config;
 
+import static io.rulemaker.controller.QuorumOptions.LAST_MAN_STANDING_MS;
+import static io.rulemaker.controller.QuorumOptions.MAX_VOTES;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -33,10 +35,6 @@ import java.util.Set;
  */
 public final class NodeConfigReader {
   public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
-  private static final int MAX_VOTES = 100;
-
-  /** Default of votequorum's {@code last_man_standing_window}, in ms (L-33). */
-  private static final long LAST_MAN_STANDING_MS = 10_000;
 
   /** Default decision timeout, in ms; far more than large clusters need (see performance.md). */
   private static final long DECISION_TIMEOUT_MS = 30_000;

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /** Describes a client's command for the log. */
 final class CommandText {
@@ -30,6 +31,10 @@ final class CommandText {
           + add.members().stream().map(CommandText::member).collect(joining(", "));
     } else if (command instanceof Command.RemoveMember remove) {
       return "remove member " + remove.node();
+    } else if (command instanceof Command.ChangeQuorum change) {
+      return "change the quorum settings " + new TreeMap<>(change.settings());
+    } else if (command instanceof Command.Recover recover && !recover.lost().isEmpty()) {
+      return "recover without " + String.join(", ", recover.lost());
     } else if (command instanceof Command.EnablePolicy enable) {
       return "enable policy " + enable.file();
     } else if (command instanceof Command.GetVersions get) {

@@ -9,6 +9,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.FencingPrecedence;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.QuorumFiles;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
@@ -35,7 +36,8 @@ public record LeaderContext(
     LeaderController control,
     NodeRegistry registry,
     WatchdogPromises promises,
-    FencingPrecedence precedence) {
+    FencingPrecedence precedence,
+    QuorumFiles files) {
 
   /** Creates the components for the term of an election that this member has won. */
   public static LeaderContext create(MemberContext member, Election won) {
@@ -74,6 +76,7 @@ public record LeaderContext(
         control,
         registry,
         promises,
-        new FencingPrecedence(member, term, registry.guard(), fencings.history()));
+        new FencingPrecedence(member, term, registry.guard(), fencings.history()),
+        new QuorumFiles(member, term, committed, control, start));
   }
 }

@@ -16,6 +16,7 @@ import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.registry.QuorumFiles;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.TimeoutCheck;
@@ -31,7 +32,8 @@ record DocumentBuilder(
     Quorum quorum,
     Housekeeping housekeeping,
     LeaderRecords records,
-    DeletionCheck deletions) {
+    DeletionCheck deletions,
+    QuorumFiles files) {
 
   /**
    * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
@@ -165,20 +167,24 @@ record DocumentBuilder(
   }
 
   /**
-   * Writes the member list and the voters. The list is stored only once membership has been changed
-   * for the first time.
+   * Writes the member list and the voters. The first commit adopts the settings of the members'
+   * files. Options that change who has quorum need a joint change instead; see {@link
+   * VoterChanges}.
    */
   private void writeMembers(ConfigurationChange change, Element active) {
     Voters voters = change.voters == null ? quorum.votersOf(active) : change.voters;
-    Members members = quorum.membersOf(active);
+    if (voters.options().provisional()
+        && voters.before() == null
+        && files.agreedOptions().countsMajority()) {
+      voters = Voters.of(voters.members(), files.agreedOptions());
+    }
+    Members members =
+        Members.of(active)
+            .orElseGet(() -> quorum.membersOf(active).withTwoNode(files.agreeOnTwoNode()));
     if (change.members != null) {
       members = change.members.apply(members);
     }
-    if (change.members != null || Members.of(active).isPresent()) {
-      members.withVotersPromoted(voters).writeTo(change.cib());
-      voters.writeTo(change.cib());
-    } else if (change.voters != null) {
-      voters.writeTo(change.cib());
-    }
+    members.withVotersPromoted(voters).writeTo(change.cib());
+    voters.writeTo(change.cib());
   }
 }

@@ -155,7 +155,7 @@ public final class MemberChanges {
               + " reconnect it, or stop Rulemaker on '%1$s' first")
           .formatted(name, remaining);
     }
-    Voters after = new Voters(remaining, null);
+    Voters after = Voters.of(remaining, quorum.voters().options());
     if (quorum.counter().enough(connected, after)) {
       List<String> unwritable = NodeState.unwritable(control.cib(), connected);
       connected.removeAll(unwritable);

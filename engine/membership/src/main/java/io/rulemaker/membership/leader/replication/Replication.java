@@ -65,7 +65,12 @@ public final class Replication {
     this.housekeeping = new Housekeeping(leader);
     this.builder =
         new DocumentBuilder(
-            leader.member().self(), quorum, housekeeping, records, new DeletionCheck(leader));
+            leader.member().self(),
+            quorum,
+            housekeeping,
+            records,
+            new DeletionCheck(leader),
+            leader.files());
     this.writeQuorum =
         new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
     this.progress = new ReplicationProgress(leader);
@@ -198,9 +203,16 @@ public final class Replication {
       add(new ConfigurationChange(null, "updated the cluster-maintained properties", null));
       return;
     }
+    changeVoters(
+        voters,
+        voters.before() == null ? "completed a voter change" : "began a voter change",
+        null);
+  }
+
+  /** Starts a step of a voter change. The CIB must be from this term, and no change in progress. */
+  void changeVoters(Voters voters, String what, @Nullable Consumer<Reply> client) {
     invariants.checkVoterChange(voters);
-    String what = voters.before() == null ? "completed a voter change" : "began a voter change";
-    ConfigurationChange change = new ConfigurationChange(committed.configuration(), what, null);
+    ConfigurationChange change = new ConfigurationChange(committed.configuration(), what, client);
     change.voters = voters;
     add(change);
   }
@@ -306,6 +318,9 @@ public final class Replication {
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();
       instead.insteadOf = CibVersion.of(inProgress.cib());
+      inProgress.reply(
+          ConfigurationChange.rejection(
+              Kind.NO_QUORUM, "the connected members can no longer commit the change"));
       use(committed.document());
       waiting.addFirst(instead);
       next();

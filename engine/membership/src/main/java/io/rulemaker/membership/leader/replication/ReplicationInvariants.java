@@ -21,8 +21,10 @@ record ReplicationInvariants(
     Voters current = quorum.votersOf(committed.cib());
     Invariant.check(
         next.before() == null
-            ? next.members().equals(current.members())
-            : current.before() == null && next.before().equals(current.members()),
+            ? next.equals(current.settled())
+            : current.before() == null
+                && next.before().equals(current.members())
+                && next.optionsBefore().equals(current.options()),
         "successive sets of voters are required jointly",
         current,
         next);
@@ -39,8 +41,12 @@ record ReplicationInvariants(
     checkVersion(change);
     Voters current = quorum.votersOf(committed.cib());
     Voters next = quorum.votersOf(change.cib());
+    boolean adoptsMajority =
+        current.options().provisional()
+            && next.options().countsMajority()
+            && next.equals(Voters.of(current.members(), next.options()));
     Invariant.check(
-        change.voters != null || next.equals(current),
+        change.voters != null || next.equals(current) || adoptsMajority,
         "only a voter change alters the voters",
         current,
         next);

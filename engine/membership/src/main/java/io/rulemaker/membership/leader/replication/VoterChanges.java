@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
@@ -9,6 +10,7 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.QuorumFiles;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +32,7 @@ public final class VoterChanges {
   private final Replication replication;
   private final NodeRegistry registry;
   private final MemberChanges memberChanges;
+  private final QuorumFiles files;
   private List<String> present = List.of();
 
   private long sinceMs;
@@ -44,6 +47,7 @@ public final class VoterChanges {
     this.replication = replication;
     this.registry = leader.registry();
     this.memberChanges = memberChanges;
+    this.files = leader.files();
   }
 
   /**
@@ -88,6 +92,10 @@ public final class VoterChanges {
     if (voters.before() != null) {
       return voters.settled();
     }
+    if (voters.options().provisional()) {
+      Voters adopted = voters.beginChangeTo(voters.members(), files.agreedOptions());
+      return replication.canCommit(adopted) ? adopted : null;
+    }
     Set<String> wanted =
         new TreeSet<>(
             quorum.counter().wanted(present, control.nodesShuttingDown(), self.nowMs() - sinceMs));
@@ -111,10 +119,14 @@ public final class VoterChanges {
       }
       wanted.addAll(witnesses);
     }
-    if (wanted.isEmpty() || wanted.equals(voters.members())) {
+    Set<String> staying = new TreeSet<>(quorum.members().names());
+    staying.removeAll(quorum.members().names(Members.State.REMOVED));
+    // A later member of the same name must not inherit the votes of a removed one.
+    QuorumOptions options = voters.options().limitedTo(staying);
+    if (wanted.isEmpty() || (wanted.equals(voters.members()) && options.equals(voters.options()))) {
       return null;
     }
-    Voters changed = voters.beginChangeTo(wanted);
+    Voters changed = voters.beginChangeTo(wanted, options);
     // Skip a change that the connected members cannot commit, because it would block all others.
     return replication.canCommit(changed) ? changed : null;
   }

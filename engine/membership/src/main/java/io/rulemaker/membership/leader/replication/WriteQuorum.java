@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
@@ -58,7 +59,10 @@ record WriteQuorum(
   private boolean isInEveryQuorum(Collection<String> members) {
     Set<String> others = new HashSet<>(quorum.voters().members());
     others.removeAll(members);
-    return quorum.voters().before() == null && !quorum.isQuorumWithoutWaitForAll(others);
+    QuorumOptions options = quorum.voters().options();
+    return quorum.voters().before() == null
+        && (!options.provisional() || options.countsMajority()) // Others may count differently.
+        && !quorum.isQuorumWithoutWaitForAll(others);
   }
 
   private boolean isQuorum(Collection<String> votes, Voters after) {
