@@ -6,6 +6,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
@@ -31,6 +32,7 @@ class CibExtensionsTest {
     Members members = Members.of(stored).orElseThrow();
     members.writeTo(cib);
     Voters.of(stored, members.names()).writeTo(cib);
+    NodeIndexes.of(stored, members.names()).writeTo(cib);
     NodeRecords.of(stored).writeTo(cib);
     TicketRecord.of(stored).writeTo(cib);
     UnconfirmedChange.of(stored).orElseThrow().writeTo(cib);

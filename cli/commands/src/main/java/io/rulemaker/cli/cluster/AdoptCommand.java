@@ -23,6 +23,7 @@ import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
@@ -244,6 +245,8 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     String self = ClusterCommand.member(node, members.keySet());
     MemberDocument first = new MemberDocument(0, 0, document(cib, plan.lossDetection()));
+    // The nodes keep the SCSI reservation keys that they have registered under Corosync.
+    NodeIndexes.first(former.name(), members.keySet()).writeTo(first.requireCib());
     String yaml =
         ClusterFiles.nodeYaml(
             self, former.name(), members, data.toAbsolutePath(), new Bus.JGroups());

@@ -12,6 +12,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.config.LocalDirectory;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +102,18 @@ class AdoptCommandTest {
         .load()
         .orElseThrow()
         .cib();
+  }
+
+  @Test
+  void keepsCorosyncNodeIndexesAndClusterName() throws Exception {
+    corosync(3, "cluster_name: shop", "");
+    nodes = "<node id='3' uname='app'/><node id='1' uname='web'/><node id='2' uname='db'/>";
+    property("cluster-name", "renamed");
+    adopted();
+
+    assertEquals(
+        new NodeIndexes("shop", Map.of("web", 0, "db", 1, "app", 2), 3),
+        NodeIndexes.of(storedCib(), Set.of("app", "db", "web")));
   }
 
   private long storedLossDetectionMs() throws Exception {

@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
@@ -267,6 +268,7 @@ public record Leadership(
     Element committed = context.committed().cib();
     Element root = context.control().cib().copyWithoutChildren();
     context.policies().known().writeTo(root);
+    NodeIndexes.copy(committed, root);
     UnconfirmedChange.copy(committed, root);
     Members.copy(committed, root);
     Voters.copy(committed, root);

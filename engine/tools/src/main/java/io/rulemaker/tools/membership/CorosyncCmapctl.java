@@ -1,7 +1,7 @@
 package io.rulemaker.tools.membership;
 
-import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.QuorumStatus;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.List;
@@ -71,16 +71,15 @@ public final class CorosyncCmapctl extends CorosyncTool {
   }
 
   private void collect(MemberView members) {
-    String name = Cibs.properties(members.state().cib()).get("cluster-name");
-    if (name != null) {
-      put("totem.cluster_name", "str", name);
+    NodeIndexes indexes = members.indexes();
+    if (indexes.cluster() != null) {
+      put("totem.cluster_name", "str", indexes.cluster());
     }
-    List<KnownNode> nodes = members.all();
-    for (int position = 0; position < nodes.size(); position++) {
-      collect(members, nodes.get(position), "nodelist.node." + position);
-    }
+    indexes
+        .byName()
+        .forEach((name, index) -> collect(members, members.named(name), "nodelist.node." + index));
     QuorumStatus quorum = QuorumStatus.of(members.state());
-    put("nodelist.local_node_pos", "u32", nodes.indexOf(members.local()));
+    put("nodelist.local_node_pos", "u32", indexes.byName().get(members.local().name()));
     put("quorum.provider", "str", "corosync_votequorum");
     put("runtime.votequorum.this_node_id", "u32", members.local().id());
     put("runtime.votequorum.two_node", "u8", quorum.twoNode() ? 1 : 0);

@@ -2,12 +2,14 @@ package io.rulemaker.tools.membership;
 
 import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The members and their links, in the terms of Corosync's tools. */
 record MemberView(Reply.State state) {
@@ -17,13 +19,26 @@ record MemberView(Reply.State state) {
    * be numeric.
    */
   List<KnownNode> all() {
-    return KnownNode.members(state.cib()).stream()
-        .map(
-            node ->
-                entry(node)
-                    .map(entry -> new KnownNode(node.type(), node.name(), "" + entry.nodeId()))
-                    .orElse(node))
-        .toList();
+    return KnownNode.members(state.cib()).stream().map(this::numbered).toList();
+  }
+
+  /** Returns a member, even if the configuration has no entry for it yet. */
+  KnownNode named(String name) {
+    return all().stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> numbered(new KnownNode("cluster", name, name)));
+  }
+
+  NodeIndexes indexes() {
+    return NodeIndexes.of(
+        state.cib(), Members.of(state.cib()).map(Members::names).orElse(Set.of()));
+  }
+
+  private KnownNode numbered(KnownNode node) {
+    return entry(node)
+        .map(entry -> new KnownNode(node.type(), node.name(), "" + entry.nodeId()))
+        .orElse(node);
   }
 
   private Optional<Members.MemberEntry> entry(KnownNode node) {

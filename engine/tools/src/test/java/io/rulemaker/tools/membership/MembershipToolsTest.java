@@ -55,6 +55,24 @@ class MembershipToolsTest {
   }
 
   @Test
+  void nodeListKeepsRecordedIndexesAndClusterName() {
+    calls.cluster.cib.set("node-indexes", "cluster=first next=6 n1#5 n2#0 n3#2");
+
+    assertEquals(
+        "n2\nn3\nn1\n5\nfirst\n",
+        calls.output(
+            "corosync-cmapctl -q nodelist.node.0.name nodelist.node.2.name nodelist.node.5.name"
+                + " nodelist.local_node_pos totem.cluster_name"));
+  }
+
+  @Test
+  void nodeListIncludesMemberWithoutNodeEntry() {
+    calls.cluster.cib.set("members", "next=4 n1#0= n2#1= n3#2= n0#3=");
+
+    assertEquals("n0\n4\nn0\n", calls.output("corosync-cmapctl -q nodelist.node.3"));
+  }
+
+  @Test
   void removesFormerMember() {
     calls.output("crm_node --force --remove 3");
 

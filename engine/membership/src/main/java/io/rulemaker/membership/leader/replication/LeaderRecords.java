@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the {@link
- * NodeRecords}, the policy record, the tickets and the {@link MissedMembers}.
+ * NodeRecords}, the policy record, the tickets, the {@link NodeIndexes} and the {@link
+ * MissedMembers}.
  */
 final class LeaderRecords {
   private final LocalNode self;
@@ -49,6 +51,7 @@ final class LeaderRecords {
   void writeTo(Element cib) {
     registry.recordsToCommit().writeTo(cib);
     policies.known().writeTo(cib);
+    NodeIndexes.of(committed.cib(), quorum.membersOf(committed.cib()).names()).writeTo(cib);
     MissedMembers.update(cib, quorum.membersOf(committed.cib()), upToDate);
   }
 
