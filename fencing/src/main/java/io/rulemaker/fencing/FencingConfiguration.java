@@ -12,7 +12,7 @@ import io.rulemaker.scheduler.fence.FencingLevel;
 import io.rulemaker.scheduler.fence.FencingTopology;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.place.PermanentBans;
+import io.rulemaker.scheduler.place.LocationBans;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  *
  * @param devices the devices that this node may use, in order of preference
  * @param foreignDevices the devices that only other nodes may use
+ * @param hasTemporaryBans whether the usable devices may change with the time or the status
  * @param nowSeconds the time at which rules were evaluated, in epoch seconds
  */
 public record FencingConfiguration(
@@ -31,6 +32,7 @@ public record FencingConfiguration(
     List<FenceDevice> devices,
     List<FenceDevice> foreignDevices,
     FencingTopology topology,
+    boolean hasTemporaryBans,
     long nowSeconds) {
   /** A configuration without devices: no target can be fenced. */
   public static final FencingConfiguration NONE = ofDevices(List.of());
@@ -42,12 +44,12 @@ public record FencingConfiguration(
 
   /** Creates a configuration without a topology from devices in order of preference. */
   public static FencingConfiguration ofDevices(List<FenceDevice> devices) {
-    return new FencingConfiguration("", devices, List.of(), FencingTopology.NONE, 0);
+    return new FencingConfiguration("", devices, List.of(), FencingTopology.NONE, false, 0);
   }
 
   /**
    * Reads the fencing configuration from an observed cluster. A device is not used if its
-   * target-role is Stopped, or if location constraints {@linkplain PermanentBans ban} it from this
+   * target-role is Stopped, or if location constraints {@linkplain LocationBans ban} it from this
    * node (L-28). The instances of a cloned device count as one device with the id of the primitive.
    *
    * @param node the node that will use the devices
@@ -56,7 +58,8 @@ public record FencingConfiguration(
   public static FencingConfiguration of(Cluster cluster, String node, Consumer<String> problems) {
     List<FenceDevice> usable = new ArrayList<>();
     List<FenceDevice> foreign = new ArrayList<>();
-    PermanentBans bans = new PermanentBans(cluster);
+    LocationBans bans = LocationBans.current(cluster);
+    LocationBans permanent = LocationBans.permanent(cluster);
     for (Primitive resource : DeviceResources.enabled(cluster)) {
       String id = DeviceResources.id(resource);
       try {
@@ -65,22 +68,24 @@ public record FencingConfiguration(
         if (DeviceResources.providesUnfencing(resource)) {
           parameters.put("provides", "unfencing");
         }
-        FenceDevice device = new FenceDevice(id, resource.config.agent().type(), parameters);
+        FenceDevice device =
+            new FenceDevice(id, resource.config.agent().type(), parameters);
         if (!bans.isBanned(resource, node)) {
           usable.add(device);
-        } else if (!DeviceResources.users(cluster, bans, resource).isEmpty()) {
+        } else if (!DeviceResources.users(cluster, permanent, resource).isEmpty()) {
           foreign.add(device);
         }
       } catch (IllegalArgumentException e) {
         problems.accept("fence device '" + id + "' is ignored: " + e.getMessage());
       }
     }
+    boolean temporary = DeviceResources.enabled(cluster).stream().anyMatch(bans::mayChange);
     return new FencingConfiguration(
-        node, usable, foreign, FencingTopology.of(cluster, problems), cluster.now);
+        node, usable, foreign, FencingTopology.of(cluster, problems), temporary, cluster.now);
   }
 
   /**
-   * Reads the fencing configuration from a CIB as stored on disk.
+   * Reads the fencing configuration from a CIB, with or without its status.
    *
    * @param cib the CIB, which is not modified; null if the node has no configuration yet
    * @param nowSeconds the time at which rules are evaluated, in epoch seconds

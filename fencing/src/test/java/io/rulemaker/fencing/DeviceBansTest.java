@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which location constraints prevent a node from using a fence device (L-28). */
@@ -38,6 +39,8 @@ class DeviceBansTest {
       strings = {
         "location l power rule -inf: #uname eq n1",
         "location l power rule -inf: rack eq a",
+        "location l power rule -inf: #uname eq n1 and date lt 2030-01-01",
+        "location l power rule -inf: rack eq a and date spec years=1970",
         "location l /^pow/ -inf: n1",
         "location l { web power } -inf: n1",
         "tag devices power\nlocation l devices -inf: n1",
@@ -56,25 +59,58 @@ class DeviceBansTest {
         "location l /^web/ -inf: n1",
         "location l /.*/ -10: n1\nlocation m power 20: n1",
         "location l /.*/ role=Promoted -inf: n1",
-        "location l /.*/ rule -inf: not_defined pingd or pingd lte 0",
-        "location l power rule -inf: #is_dc eq false",
-        "location l power rule -inf: #uname eq n1 and date lt 2030-01-01",
+        "location l power rule -inf: #uname eq n1 and date gt 2030-01-01",
+        "location l power rule -inf: pingd lte 0 and defined pingd",
         "property symmetric-cluster=false",
         "rsc_defaults resource-stickiness=-100"
       })
-  void deviceRemainsUsableWithoutPermanentBan(String rest) throws CibException {
+  void deviceRemainsUsableWithoutBan(String rest) throws CibException {
     assertEquals(List.of("n1", "n2"), users(cib(rest)));
   }
 
+  private static void setOnFirstNode(Element cib, String name, String value) {
+    cib.child("status")
+        .child("node_state")
+        .getOrCreateChild("transient_attributes")
+        .getOrCreateChild("instance_attributes", "t")
+        .addPair("t-" + name, name, value);
+  }
+
   @Test
-  void standbyFailuresAndTransientAttributesDoNotBanDevice() throws CibException {
+  void standbyAndFailuresDoNotBanDevice() throws CibException {
     Element cib = cib("location l power rule -inf: rack eq b");
-    Element state = cib.child("status").child("node_state");
-    Element set = state.getOrCreateChild("transient_attributes").add("instance_attributes", "t");
-    set.add("nvpair", "t1").set("name", "standby").set("value", "on");
-    set.add("nvpair", "t2").set("name", "fail-count-power#start_0").set("value", "INFINITY");
-    set.add("nvpair", "t3").set("name", "rack").set("value", "b");
+    setOnFirstNode(cib, "standby", "on");
+    setOnFirstNode(cib, "fail-count-power#start_0", "INFINITY");
     assertEquals(List.of("n1", "n2"), users(cib));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-inf: link eq down, link, down, n2",
+    "-inf: rack eq b, rack, b, n2",
+    "-inf: not_defined pingd or pingd lte 0, pingd, 100, n1",
+    "weight: defined weight, weight, -5, n2"
+  })
+  void transientAttributeBansDevice(String rule, String name, String value, String user)
+      throws CibException {
+    Element cib = cib("location l power rule " + rule);
+    setOnFirstNode(cib, name, value);
+    assertEquals(List.of(user), users(cib));
+  }
+
+  @Test
+  void ruleOnTransientAttributeIsSkippedIfStatusIsUnknown() throws CibException {
+    Element cib = cib("location l power rule -inf: not_defined pingd");
+    cib.child("status").detach();
+    assertEquals(List.of("n1", "n2"), users(cib));
+  }
+
+  @Test
+  void deviceThatIsBannedEverywhereForNowIsStillRequiredForUnfencing() throws CibException {
+    Element cib = cib("location l power rule -inf: date lt 2030-01-01");
+    FencingConfiguration configured = FencingConfiguration.of(cib, 1, "n1", text -> {});
+    assertEquals(List.of(), configured.devices());
+    assertEquals(1, configured.foreignDevices().size());
   }
 
   @Test

@@ -116,7 +116,7 @@ public final class LocalWorker implements AutoCloseable {
             this::report);
     DeviceFencer deviceFencer =
         new DeviceFencer(
-            current::fencing,
+            new UsableDevices(current, loop::ask),
             actions,
             new DeviceTargets(actions, clock),
             timers,

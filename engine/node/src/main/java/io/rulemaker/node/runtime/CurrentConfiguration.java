@@ -122,9 +122,14 @@ public final class CurrentConfiguration {
 
   public synchronized FencingConfiguration fencing() {
     if (fencing == null) {
-      fencing = FencingConfiguration.of(cib, clock.nowSeconds(), node, LOG::warn);
+      fencing = fencingOf(cib);
     }
     return fencing;
+  }
+
+  /** Returns this node's fence devices in any CIB, at the current time. */
+  public FencingConfiguration fencingOf(Element other) {
+    return FencingConfiguration.of(other, clock.nowSeconds(), node, LOG::warn);
   }
 
   /**

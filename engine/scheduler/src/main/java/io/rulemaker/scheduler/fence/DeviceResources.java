@@ -5,7 +5,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.scheduler.place.PermanentBans;
+import io.rulemaker.scheduler.place.LocationBans;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ public final class DeviceResources {
   }
 
   /** Returns the names of the members that may use a device. */
-  public static List<String> users(Cluster cluster, PermanentBans bans, Primitive device) {
+  public static List<String> users(Cluster cluster, LocationBans bans, Primitive device) {
     return cluster.nodes.stream()
         .filter(node -> !node.remote && !bans.isBanned(device, node.name))
         .map(node -> node.name)

@@ -6,7 +6,7 @@ import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.place.PermanentBans;
+import io.rulemaker.scheduler.place.LocationBans;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class FenceDeviceCoverage {
   private final Cluster cluster;
   private List<Primitive> devices;
   private FencingTopology topology;
-  private PermanentBans bans;
+  private LocationBans bans;
   private final Map<Primitive, List<String>> users = new HashMap<>();
 
   public FenceDeviceCoverage(Cluster cluster) {
@@ -293,7 +293,7 @@ public final class FenceDeviceCoverage {
 
   private List<String> usersOf(Primitive device) {
     if (bans == null) {
-      bans = new PermanentBans(cluster);
+      bans = LocationBans.permanent(cluster);
     }
     return users.computeIfAbsent(device, each -> DeviceResources.users(cluster, bans, each));
   }

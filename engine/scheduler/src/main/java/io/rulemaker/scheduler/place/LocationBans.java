@@ -15,21 +15,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * The bans that follow from location constraints alone, and therefore apply until the configuration
- * changes. They determine which nodes may use a fence device (L-28).
- *
- * <p>Rules that depend on the time or on the status are skipped. A node selects its devices only
- * when the configuration changes, so such a rule could withhold a device after it stopped matching.
+ * The bans that follow from location constraints alone, without standby, failures or custom
+ * policies. They determine which nodes may use a fence device (L-28).
  */
-public final class PermanentBans {
+public final class LocationBans {
   private static final Set<RoleFilter> ALL_ROLES =
       Set.of(RoleFilter.ANY, RoleFilter.STARTED, RoleFilter.UNPROMOTED);
 
   private record Key(String resource, String node) {}
 
+  /** What a rule may depend on, apart from the configuration. Other rules are skipped. */
+  private enum Inputs {
+    NONE,
+    TIME,
+    TIME_AND_STATUS
+  }
+
   private final Cluster observed;
+  private final Inputs inputs;
   private final Set<String> permanentAttributes = new HashSet<>();
   private final Map<Key, Integer> scores = new HashMap<>();
   private final Map<Resource, Boolean> constrained = new HashMap<>();
@@ -37,9 +43,23 @@ public final class PermanentBans {
   /** The cluster without the effects of its status and of custom policies; null until needed. */
   private Cluster configured;
 
-  /** Creates the bans of a cluster, without modifying the cluster. */
-  public PermanentBans(Cluster cluster) {
-    observed = cluster;
+  private LocationBans(Cluster cluster, Inputs inputs) {
+    this.observed = cluster;
+    this.inputs = inputs;
+  }
+
+  /** Returns the bans that apply until the configuration changes. Does not modify the cluster. */
+  public static LocationBans permanent(Cluster cluster) {
+    return new LocationBans(cluster, Inputs.NONE);
+  }
+
+  /**
+   * Returns the bans that apply at the cluster's time. If its CIB has no status, rules on transient
+   * attributes are skipped, because an unknown attribute is not an undefined one.
+   */
+  public static LocationBans current(Cluster cluster) {
+    boolean hasStatus = !cluster.cib.childrenOf("status", "node_state").isEmpty();
+    return new LocationBans(cluster, hasStatus ? Inputs.TIME_AND_STATUS : Inputs.TIME);
   }
 
   private void evaluateConstraints() {
@@ -47,12 +67,17 @@ public final class PermanentBans {
     ConfigurationReader.read(configured);
     configured.nodes.forEach(node -> permanentAttributes.addAll(node.attributes.keySet()));
     permanentAttributes.remove("#is_dc");
+    if (inputs == Inputs.TIME_AND_STATUS) {
+      for (Node node : configured.nodes.stream().toList()) {
+        node.override(observed.nodes.named(node.name).attributes);
+      }
+    }
     // A constraint may name the resource inside a clone, a name that is otherwise resolved only
     // through the history.
     for (Resource resource : List.copyOf(configured.resourcesById.values())) {
       configured.resourcesById.putIfAbsent(InstanceIds.stripInstanceNumber(resource.id), resource);
     }
-    PlaceFacts.locations(configured, this::isPermanent).stream()
+    PlaceFacts.locations(configured, this::canEvaluate).stream()
         .filter(location -> ALL_ROLES.contains(location.role()))
         .forEach(this::add);
   }
@@ -74,11 +99,22 @@ public final class PermanentBans {
   }
 
   /**
-   * Returns whether any location constraint may apply to a top-level resource or its descendants.
+   * Returns whether the ban of a resource may change while the configuration does not. Any rule
+   * may, because a transient attribute overrides a permanent one.
    */
+  public boolean mayChange(Resource resource) {
+    return locationsOf(resource.rootIncludingBundle())
+        .anyMatch(location -> location.child("rule") != null);
+  }
+
   private boolean mayBeConstrained(Resource root) {
+    return locationsOf(root).findAny().isPresent();
+  }
+
+  /** Returns the location constraints that may apply to a top-level resource or its descendants. */
+  private Stream<Element> locationsOf(Resource root) {
     return observed.document.configured("constraints", "rsc_location").stream()
-        .anyMatch(location -> mayReferTo(location.get("rsc"), root));
+        .filter(location -> mayReferTo(location.get("rsc"), root));
   }
 
   private boolean mayReferTo(String id, Resource root) {
@@ -96,23 +132,24 @@ public final class PermanentBans {
     return new Key(InstanceIds.stripInstanceNumber(resource), node);
   }
 
-  private boolean isPermanent(Element constraint) {
-    return isPermanent(constraint, new HashSet<>());
+  private boolean canEvaluate(Element constraint) {
+    return inputs == Inputs.TIME_AND_STATUS || canEvaluate(constraint, new HashSet<>());
   }
 
   /**
-   * Returns whether an element and its descendants use no date and only permanent node attributes.
+   * Returns whether an element and its descendants use only permanent node attributes, and a date
+   * only if the time is an input.
    *
    * @param visited the elements already checked, because references can form a cycle
    */
-  private boolean isPermanent(Element written, Set<Element> visited) {
+  private boolean canEvaluate(Element written, Set<Element> visited) {
     Element element = configured.document.resolve(written);
     if (element == null || !visited.add(element)) {
       return true;
     }
     String attribute = element.get("attribute", element.get("score-attribute"));
-    return !element.is("date_expression")
+    return (inputs == Inputs.TIME || !element.is("date_expression"))
         && (attribute == null || permanentAttributes.contains(attribute))
-        && element.children().stream().allMatch(child -> isPermanent(child, visited));
+        && element.children().stream().allMatch(child -> canEvaluate(child, visited));
   }
 }
