@@ -4,6 +4,7 @@ import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The operating system on which fence agents run: either the real one or a simulated one. */
@@ -11,6 +12,11 @@ public interface AgentHost {
   /** Returns whether a path names an executable file. */
   default boolean isProgram(Path path) {
     return AgentSettings.isProgram(path);
+  }
+
+  /** Returns a future that completes after a delay, or at once on a host without real time. */
+  default CompletableFuture<Void> sleep(long delayMs) {
+    return CompletableFuture.completedFuture(null);
   }
 
   /** Runs a process, and passes its outcome to {@code whenDone} exactly once, on any thread. */

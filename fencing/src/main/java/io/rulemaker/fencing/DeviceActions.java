@@ -1,5 +1,6 @@
 package io.rulemaker.fencing;
 
+import static io.rulemaker.fencing.FenceDevice.PLUG_PARAMETERS;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rulemaker.agents.metadata.AgentMetadata;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -21,7 +21,14 @@ public final class DeviceActions {
   /** The exit code of {@code status} when the target is off. */
   private static final int STATUS_OFF = 2;
 
-  private static final List<String> PLUG_PARAMETERS = List.of("plug", "port");
+  /** The pause before a retry. Many devices reject a login right after the previous session. */
+  private static final long RETRY_PAUSE_MS = 1_000;
+
+  /**
+   * The share of the timeout after which no retry begins. It would probably be killed, and its
+   * timeout would hide the agent's error.
+   */
+  private static final double RETRY_WINDOW = 0.7;
 
   private final FenceAgents agents;
   private final Clock clock;
@@ -110,7 +117,13 @@ public final class DeviceActions {
         device,
         new DeviceSlots.Call(
             device.agent(), device.actionName(action), target, parameters, limitMs),
-        () -> attempt(device, action, parameters, clock.nowMs() + limitMs, device.tries(action)));
+        () ->
+            attempt(
+                device,
+                action,
+                parameters,
+                Deadline.after(clock.nowMs(), limitMs),
+                device.tries(action)));
   }
 
   /** Converts the result of {@code status} to a power state. */
@@ -120,9 +133,17 @@ public final class DeviceActions {
         : status.exitCode() == STATUS_OFF ? Power.OFF : Power.UNKNOWN;
   }
 
-  /** Returns whether a device's agent supports an action; true if its metadata is unavailable. */
+  /**
+   * Returns whether a device's agent supports an action, or the one that {@code pcmk_ACTION_action}
+   * substitutes for it. Returns true if the agent's metadata is unavailable.
+   */
   public CompletableFuture<Boolean> offers(FenceDevice device, String action) {
-    return metadata(device).thenApply(metadata -> metadata == null || metadata.offers(action));
+    return metadata(device)
+        .thenApply(
+            metadata ->
+                metadata == null
+                    || metadata.offers(action)
+                    || metadata.offers(device.actionName(action)));
   }
 
   /** Returns the metadata of a device's agent; the future yields null if it is unavailable. */
@@ -159,28 +180,7 @@ public final class DeviceActions {
     if (target == null) {
       return completedFuture(device.parameters());
     }
-    return metadata(device).thenApply(metadata -> withTarget(device, target, metadata));
-  }
-
-  /**
-   * Returns the agent parameters with the target node added. A configured plug or port is not
-   * overridden. The metadata may be null.
-   */
-  private static Map<String, String> withTarget(
-      FenceDevice device, String target, AgentMetadata metadata) {
-    Map<String, String> parameters = new TreeMap<>(device.parameters());
-    parameters.put("nodename", target);
-    if (GlueAgents.isPlugin(device.agent())) {
-      return parameters; // A cluster-glue plugin takes the node name and has no plug parameter.
-    }
-    String argument = device.hostArgument();
-    if (argument == null) {
-      argument = defaultHostArgument(metadata);
-    }
-    if (!argument.equals("none") && !isConfigured(parameters, argument)) {
-      parameters.put(argument, device.portOf(target));
-    }
-    return parameters;
+    return metadata(device).thenApply(metadata -> TargetParameters.of(device, target, metadata));
   }
 
   /** Returns the plug, port or IP address by which a device identifies a node's machine. */
@@ -206,33 +206,33 @@ public final class DeviceActions {
         .orElse(device.portOf(target));
   }
 
-  /** Returns whether a parameter is set; {@code plug} and {@code port} are aliases. */
-  private static boolean isConfigured(Map<String, String> parameters, String argument) {
-    return PLUG_PARAMETERS.contains(argument)
-        ? PLUG_PARAMETERS.stream().anyMatch(parameters::containsKey)
-        : parameters.containsKey(argument);
-  }
-
-  private static String defaultHostArgument(AgentMetadata metadata) {
-    if (metadata == null || metadata.parameter("port").isPresent()) {
-      return "port";
+  /** The times by which the last attempt of an action must begin and end. */
+  private record Deadline(long retryMs, long endMs) {
+    static Deadline after(long nowMs, long timeoutMs) {
+      long windowMs = Math.min((long) (timeoutMs * RETRY_WINDOW), timeoutMs - RETRY_PAUSE_MS);
+      return new Deadline(nowMs + windowMs, nowMs + timeoutMs);
     }
-    return metadata.parameter("plug").isPresent() ? "plug" : "none";
   }
 
   private CompletableFuture<Result> attempt(
-      FenceDevice device, String action, Map<String, String> parameters, long endMs, int tries) {
-    long leftMs = endMs - clock.nowMs();
+      FenceDevice device,
+      String action,
+      Map<String, String> parameters,
+      Deadline deadline,
+      int tries) {
+    long leftMs = deadline.endMs() - clock.nowMs();
     return agents
         .run(device.agent(), device.actionName(action), parameters, Math.max(1, leftMs))
         .thenCompose(
             outcome -> {
-              boolean exhausted = tries <= 1 || clock.nowMs() >= endMs;
+              boolean exhausted = tries <= 1 || clock.nowMs() >= deadline.retryMs();
               boolean reportsOff = action.equals("status") && outcome.exitCode() == STATUS_OFF;
               if (outcome.succeeded() || reportsOff || exhausted) {
                 return completedFuture(result(device, action, outcome));
               }
-              return attempt(device, action, parameters, endMs, tries - 1);
+              return agents
+                  .sleep(RETRY_PAUSE_MS)
+                  .thenCompose(paused -> attempt(device, action, parameters, deadline, tries - 1));
             });
   }
 

@@ -78,7 +78,8 @@ public final class DeviceCheck {
       FencingConfiguration configured, FenceDevice device, String node) {
     List<FencingLevel> levels = configured.levels(node);
     return levels.isEmpty()
-        || levels.stream().anyMatch(level -> level.devices().contains(device.id()));
+        ? !device.isHeuristic()
+        : levels.stream().anyMatch(level -> level.devices().contains(device.id()));
   }
 
   private Answer ask(FenceDevice device, String node, boolean online) {

@@ -128,7 +128,8 @@ public final class DeviceFencer {
     List<CompletableFuture<FencingAttempt>> attempts = new ArrayList<>();
     if (levels.isEmpty()) {
       for (FenceDevice device : configured.devices()) {
-        if (!skipped.contains(device)) {
+        // A heuristic reports success without fencing anything.
+        if (!skipped.contains(device) && !device.isHeuristic()) {
           attempts.add(prepareAttempt(device, request));
         }
       }

@@ -106,7 +106,7 @@ public final class DeviceRunner implements AgentRunner {
           whenDone.accept(result.after(clock.nowMs() - startedMs));
         });
     actions
-        .offers(device, device.actionName("monitor"))
+        .offers(device, "monitor")
         .thenCompose(
             offers ->
                 actions.perform(device, offers ? "monitor" : "status", null, request.timeoutMs()))

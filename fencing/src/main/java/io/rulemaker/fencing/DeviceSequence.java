@@ -60,9 +60,7 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
     FenceDevice first = devices.get(0);
     return devices.size() > 1
         ? completedFuture("off")
-        : actions
-            .offers(first, first.actionName("reboot"))
-            .thenApply(can -> can ? "reboot" : "off");
+        : actions.offers(first, "reboot").thenApply(can -> can ? "reboot" : "off");
   }
 
   private CompletableFuture<FencingResult> run(
@@ -124,7 +122,7 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   }
 
   private CompletableFuture<Boolean> restoresPower(FenceDevice device) {
-    if (device.actionName("reboot").equals("off")) {
+    if (List.of("off", device.actionName("off")).contains(device.actionName("reboot"))) {
       return completedFuture(false); // The device is configured to leave the node off.
     }
     return actions

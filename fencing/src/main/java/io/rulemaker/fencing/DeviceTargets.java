@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Determines whether a device can fence a node (L-29). Target lists reported by agents are cached
@@ -54,10 +56,11 @@ public final class DeviceTargets {
 
   CompletableFuture<FencingCapability> capability(FenceDevice device, String node) {
     return actions
-        .offers(device, device.actionName("list"))
+        .offers(device, "list")
+        .thenCombine(actions.offers(device, "status"), device::hostCheck)
         .thenCompose(
-            lists ->
-                switch (device.hostCheck(lists)) {
+            check ->
+                switch (check) {
                   case STATIC_LIST -> completedFuture(FencingCapability.known(device.lists(node)));
                   case DYNAMIC_LIST -> checkByList(device, node);
                   case STATUS -> checkByStatus(device, node);
@@ -89,7 +92,8 @@ public final class DeviceTargets {
               if (!list.succeeded()) {
                 return new FencingCapability(false, list.reason());
               }
-              List<String> names = names(list.output());
+              List<String> names =
+                  Stream.concat(columns(list.output()), names(list.output()).stream()).toList();
               long untilMs = clock.nowMs() + CACHE_TTL_MS;
               listed.put(device.id(), new CachedTargetList(device, names, untilMs));
               return checkListed(names, device, node);
@@ -101,12 +105,20 @@ public final class DeviceTargets {
     return FencingCapability.known(names.stream().anyMatch(device.portOf(node)::equalsIgnoreCase));
   }
 
-  /** Parses lines of the form {@code PORT,ALIAS} and returns only the ports. */
+  /**
+   * Returns every word in the output of {@code list}, except for power states. Agents print lines
+   * of the form {@code PORT,ALIAS}, and many accept either column as the plug.
+   */
   public static List<String> names(String output) {
-    return output
-        .lines()
-        .map(line -> line.strip().split("[,;\\s]+", 2)[0])
-        .filter(name -> !name.isEmpty())
+    return Pattern.compile("[,;\\s]+")
+        .splitAsStream(output)
+        .filter(word -> !word.matches("(?i)|on|off"))
+        .distinct()
         .toList();
+  }
+
+  /** Returns the whole columns, because the name of a virtual machine may contain spaces. */
+  private static Stream<String> columns(String output) {
+    return Pattern.compile("[,;\\n]").splitAsStream(output).map(String::strip);
   }
 }

@@ -41,7 +41,7 @@ public final class FenceAgents {
 
   /** Creates an instance whose agents get additional environment variables. */
   public FenceAgents(Path directory, ProcessRunner processes, Map<String, String> additions) {
-    this(directory, processes::run, SecretStore.standard(), additions);
+    this(directory, new LocalAgentHost(processes), SecretStore.standard(), additions);
   }
 
   /**
@@ -112,6 +112,11 @@ public final class FenceAgents {
               }
             });
     return answer;
+  }
+
+  /** Returns a future that completes after a delay on the agents' host. */
+  CompletableFuture<Void> sleep(long delayMs) {
+    return host.sleep(delayMs);
   }
 
   /** Runs an action of an agent such as {@code fence_ipmilan}, and kills it after the timeout. */

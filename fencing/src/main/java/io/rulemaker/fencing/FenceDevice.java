@@ -8,13 +8,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A configured fence device: its agent, its parameters, and the settings that control how it is
  * used (L-29, L-30). Immutable.
  */
 public final class FenceDevice {
+  /** The two names of the parameter that identifies a target by default. */
+  static final List<String> PLUG_PARAMETERS = List.of("plug", "port");
+
   private static final int DEFAULT_ATTEMPTS = 2;
+
+  /** The values of the parameter {@code action} that must not replace {@code off}. */
+  private static final Pattern IGNORED_ACTIONS =
+      Pattern.compile(
+          "(?i)|reboot|on|enable|diag|status|monitor|list.*|meta-?data|manpage|validate-all");
 
   private final String id;
   private final String agent;
@@ -22,6 +31,7 @@ public final class FenceDevice {
   private final Map<String, String> parameters;
   private final HostMap map;
   private final List<String> hosts;
+  private final Map<String, String> nodeIds;
 
   /** The delays of {@code pcmk_delay_base} by node; null if all nodes have the same delay. */
   private final HostMap delays;
@@ -47,20 +57,31 @@ public final class FenceDevice {
    *     delays is malformed
    */
   public FenceDevice(String id, String agent, Map<String, String> configured) {
+    this(id, agent, configured, Map.of());
+  }
 
+  /** Creates a device that can pass the ID of a target to its agent, given the IDs by node name. */
+  FenceDevice(
+      String id, String agent, Map<String, String> configured, Map<String, String> nodeIds) {
+    this.nodeIds = nodeIds;
     this.id = id;
     this.agent = agent;
     this.settings = new TreeMap<>();
     this.parameters = new TreeMap<>();
     configured.forEach(
         (name, value) -> {
-          boolean isSetting = name.matches("pcmk_.*|provides|crm_feature_set");
+          boolean isSetting = name.matches("pcmk_.*|provides|crm_feature_set|stonith-timeout");
           (isSetting ? settings : parameters).put(name, value);
         });
-    // action=off is the deprecated form of pcmk_reboot_action=off.
-    if ("off".equals(parameters.get("action"))) {
-      settings.putIfAbsent("pcmk_reboot_action", "off");
+    // The parameter "action" is the deprecated form of these two settings.
+    String action = parameters.getOrDefault("action", "");
+    if (!IGNORED_ACTIONS.matcher(action).matches()) {
+      settings.putIfAbsent("pcmk_reboot_action", action);
+      settings.putIfAbsent("pcmk_off_action", action);
     }
+    // This value is a placeholder for the target, which is added to each call.
+    aliases(settings.getOrDefault("pcmk_host_argument", "port"))
+        .forEach(name -> parameters.remove(name, "dynamic"));
     this.map = HostMap.parse(settings.getOrDefault("pcmk_host_map", ""));
     String list = settings.getOrDefault("pcmk_host_list", "");
     this.hosts = list.isBlank() ? List.of() : HostMap.hosts(list);
@@ -74,6 +95,11 @@ public final class FenceDevice {
       throw new IllegalArgumentException(
           "Invalid pcmk_delay_base '" + text + "': expected DELAY or NODE:DELAY;NODE2:DELAY2", e);
     }
+  }
+
+  /** Returns all names under which agents accept a parameter. */
+  static List<String> aliases(String parameter) {
+    return PLUG_PARAMETERS.contains(parameter) ? PLUG_PARAMETERS : List.of(parameter);
   }
 
   public String id() {
@@ -101,8 +127,22 @@ public final class FenceDevice {
     return parameters;
   }
 
-  /** Returns the host check to use; {@code agentLists} is true if the agent supports "list". */
-  public HostCheck hostCheck(boolean agentLists) {
+  /** Returns whether the agent only tests a condition for the other devices of a fencing level. */
+  boolean isHeuristic() {
+    return agent.startsWith("fence_heuristics_");
+  }
+
+  Optional<String> nodeId(String node) {
+    return Optional.ofNullable(nodeIds.get(node));
+  }
+
+  /** Returns whether the configuration alone rules out a node as a target. */
+  public boolean excludes(String node) {
+    return hostCheck(false, false) == HostCheck.STATIC_LIST && !lists(node);
+  }
+
+  /** Returns the host check to use, given whether the agent supports "list" and "status". */
+  public HostCheck hostCheck(boolean hasList, boolean hasStatus) {
     return switch (settings.getOrDefault("pcmk_host_check", "").toLowerCase(Locale.ROOT)) {
       case "static-list" -> HostCheck.STATIC_LIST;
       case "dynamic-list" -> HostCheck.DYNAMIC_LIST;
@@ -112,7 +152,7 @@ public final class FenceDevice {
         if (!hosts.isEmpty() || !map.ports().isEmpty()) {
           yield HostCheck.STATIC_LIST;
         }
-        yield agentLists ? HostCheck.DYNAMIC_LIST : HostCheck.STATUS;
+        yield hasList ? HostCheck.DYNAMIC_LIST : hasStatus ? HostCheck.STATUS : HostCheck.NONE;
       }
     };
   }

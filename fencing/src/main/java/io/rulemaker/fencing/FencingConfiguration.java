@@ -60,6 +60,10 @@ public record FencingConfiguration(
     List<FenceDevice> foreign = new ArrayList<>();
     LocationBans bans = LocationBans.current(cluster);
     LocationBans permanent = LocationBans.permanent(cluster);
+    Map<String, String> nodeIds = new HashMap<>();
+    cluster.nodes.stream()
+        .filter(each -> !each.remote)
+        .forEach(each -> nodeIds.put(each.name, each.id));
     for (Primitive resource : DeviceResources.enabled(cluster)) {
       String id = DeviceResources.id(resource);
       try {
@@ -69,7 +73,7 @@ public record FencingConfiguration(
           parameters.put("provides", "unfencing");
         }
         FenceDevice device =
-            new FenceDevice(id, resource.config.agent().type(), parameters);
+            new FenceDevice(id, resource.config.agent().type(), parameters, nodeIds);
         if (!bans.isBanned(resource, node)) {
           usable.add(device);
         } else if (!DeviceResources.users(cluster, permanent, resource).isEmpty()) {

@@ -44,8 +44,7 @@ record Unfencer(DeviceActions actions, DeviceTargets targets) {
     if (configured.devices().contains(device)) {
       return targets.mayReach(device, target);
     }
-    return completedFuture(
-        device.hostCheck(false) != FenceDevice.HostCheck.STATIC_LIST || device.lists(target));
+    return completedFuture(!device.excludes(target));
   }
 
   /**

@@ -35,7 +35,7 @@ final class FakeAgents implements AgentHost {
   /** Parses crm syntax into the fencing configuration of one node in a cluster of n1, n2 and n3. */
   static FencingConfiguration configuration(String node, String text) {
     try {
-      String nodes = "node n1\nnode n2\nnode n3\n";
+      String nodes = "node 1: n1\nnode 2: n2\nnode 3: n3\n";
       return FencingConfiguration.of(
           ClusterReader.parse(nodes + text, "test", ClusterReader.Status.NONE),
           1,

@@ -51,12 +51,13 @@ class FenceDeviceTest {
   @Test
   void selectsHostCheckFromSettingsAndAgentCapabilities() {
     assertEquals(
-        FenceDevice.HostCheck.STATIC_LIST, device(Map.of("pcmk_host_list", "n1")).hostCheck(true));
-    assertEquals(FenceDevice.HostCheck.DYNAMIC_LIST, device(Map.of()).hostCheck(true));
-    assertEquals(FenceDevice.HostCheck.STATUS, device(Map.of()).hostCheck(false));
+        FenceDevice.HostCheck.STATIC_LIST,
+        device(Map.of("pcmk_host_list", "n1")).hostCheck(true, true));
+    assertEquals(FenceDevice.HostCheck.DYNAMIC_LIST, device(Map.of()).hostCheck(true, true));
+    assertEquals(FenceDevice.HostCheck.STATUS, device(Map.of()).hostCheck(false, true));
     assertEquals(
         FenceDevice.HostCheck.NONE,
-        device(Map.of("pcmk_host_check", "none", "pcmk_host_list", "n1")).hostCheck(true));
+        device(Map.of("pcmk_host_check", "none", "pcmk_host_list", "n1")).hostCheck(true, true));
   }
 
   @Test

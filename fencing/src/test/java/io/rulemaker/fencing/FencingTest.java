@@ -54,7 +54,8 @@ class FencingTest {
   void setUpTestAgent() throws URISyntaxException, IOException {
     Path directory = Path.of(FencingTest.class.getResource("/agents").toURI());
     assertTrue(directory.resolve("fence_test").toFile().setExecutable(true));
-    agents = new FenceAgents(directory, processes);
+    // This host does not pause before a retry.
+    agents = new FenceAgents(directory, (AgentHost) processes::run);
     actions = new DeviceActions(agents, System::currentTimeMillis);
     Files.writeString(power.resolve("p1"), "on");
     Files.writeString(power.resolve("p2"), "on");

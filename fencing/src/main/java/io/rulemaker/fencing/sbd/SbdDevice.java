@@ -65,7 +65,7 @@ public record SbdDevice(
       } catch (IllegalArgumentException e) {
         continue; // Skip a malformed device. The fencer also ignores it, and logs the reason.
       }
-      if (device.hostCheck(true) != FenceDevice.HostCheck.STATIC_LIST || device.lists(node)) {
+      if (!device.excludes(node)) {
         devices.add(of(cluster, device, parameters, node));
       }
     }
