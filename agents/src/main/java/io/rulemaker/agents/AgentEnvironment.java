@@ -67,6 +67,17 @@ public final class AgentEnvironment {
     return environment;
   }
 
+  /**
+   * Returns the variables with which agents find the tools of the installation, and reach the node
+   * service at a socket. Returns none if the launcher has not named the tools.
+   */
+  public static Map<String, String> installedTools(Path socket) {
+    String tools = System.getProperty("rulemaker.tools");
+    return tools == null
+        ? Map.of()
+        : Map.of("PATH", tools, "HA_SBIN_DIR", tools, "RULEMAKER_SOCKET", socket.toString());
+  }
+
   /** Returns the environment of a fence agent. */
   public static Map<String, String> fence(Map<String, String> additions) {
     Map<String, String> environment = base(additions);

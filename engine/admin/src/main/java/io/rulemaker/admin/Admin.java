@@ -16,6 +16,7 @@ import io.rulemaker.admin.connection.TimeLimitedConnection;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -125,13 +126,14 @@ public final class Admin {
    * Queries the power state of every node through the fence devices of this machine, and records
    * the outcome in the cluster.
    *
+   * @param socket the socket of the node service, for agents that call the low-level tools
    * @param progress receives the result for each node as soon as it is known
    */
   public FenceCheck checkFencing(
-      Consumer<FenceCheck.NodeResult> progress, ChangeListener listener) {
+      Path socket, Consumer<FenceCheck.NodeResult> progress, ChangeListener listener) {
     AtomicReference<FenceCheck> result = new AtomicReference<>();
     apply(
-        context -> result.set(FenceChecker.run(context, progress)),
+        context -> result.set(FenceChecker.run(context, socket, progress)),
         ChangeOptions.DEFAULT,
         listener);
     return result.get();

@@ -7,6 +7,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.controller.WatchdogPromise;
@@ -20,6 +21,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +36,8 @@ final class FenceChecker {
 
   private FenceChecker() {}
 
-  static FenceCheck run(ChangeContext context, Consumer<FenceCheck.NodeResult> progress) {
+  static FenceCheck run(
+      ChangeContext context, Path socket, Consumer<FenceCheck.NodeResult> progress) {
     Reply.State state = context.state();
     if (!context.connection().isOnThisMachine()) {
       throw INVALID_ARGUMENT.exception(
@@ -54,7 +57,8 @@ final class FenceChecker {
           new SbdPrecondition.ClusterState(state.cib(), cluster, Set.of());
       DeviceCheck check =
           new DeviceCheck(
-              new FenceAgents(AgentSettings.FENCE_AGENTS, processes),
+              new FenceAgents(
+                  AgentSettings.FENCE_AGENTS, processes, AgentEnvironment.installedTools(socket)),
               () -> System.nanoTime() / 1_000_000,
               new SbdPrecondition(processes, () -> CompletableFuture.completedFuture(known)));
       for (Node node : nodes) {

@@ -60,7 +60,8 @@ public final class FenceCommand extends ClusterChangeCommand {
     session.output.rejectXml();
     session.requireRunningCluster("fence check");
     ChangeListener warnings = ChangeListener.warnings(session.output.console::warn);
-    FenceCheck check = session.admin().checkFencing(result -> print(session, result), warnings);
+    FenceCheck check =
+        session.admin().checkFencing(session.socket(), result -> print(session, result), warnings);
     session.output.show(check, check.warnings().stream().map(SafetyWarning::line).toList());
     return check.passed() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }

@@ -42,6 +42,11 @@ public class LiveSession {
     return member.cibFile();
   }
 
+  /** Returns the socket of the local node service. */
+  Path socket() {
+    return member.socketPath();
+  }
+
   /** Fails on a file, whose parameters could otherwise run programs or send secrets elsewhere. */
   void requireRunningCluster(String command) {
     if (connection.isOffline()) {

@@ -110,7 +110,7 @@ public final class MemberOptions {
     return socket == null ? orVariable(server, "RULEMAKER_SERVER") : null;
   }
 
-  private Path socketPath() {
+  Path socketPath() {
     return Objects.requireNonNullElse(
         orPathVariable(socket, "RULEMAKER_SOCKET"), LiveClient.SOCKET);
   }

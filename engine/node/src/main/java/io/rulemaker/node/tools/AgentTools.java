@@ -1,5 +1,6 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.common.BundledFiles;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.node.channel.LiveClient;
@@ -40,13 +41,12 @@ public final class AgentTools {
       write(programs, socket, launcher);
       return Map.of("PATH", programs.toString(), "HA_SBIN_DIR", programs.toString());
     } catch (IOException e) {
-      String installed = System.getProperty("rulemaker.tools");
-      if (installed == null) {
+      Map<String, String> installed = AgentEnvironment.installedTools(socket);
+      if (installed.isEmpty()) {
         throw e;
       }
-      LOG.info("Agents use the tools in '{}': {}", installed, e.getMessage());
-      return Map.of(
-          "PATH", installed, "HA_SBIN_DIR", installed, "RULEMAKER_SOCKET", socket.toString());
+      LOG.info("Agents use the tools in '{}': {}", installed.get("PATH"), e.getMessage());
+      return installed;
     }
   }
 
