@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
@@ -86,7 +87,7 @@ final class FenceDeviceCheck {
     if (!agent.startsWith("fence_")) {
       return List.of(); // For cluster-glue plugins, "port" is a network port.
     }
-    String plug = firstValue(device, "plug", "port");
+    String plug = fixedPlug(device);
     String address = firstValue(device, "ip", "ipaddr");
     if (address.isEmpty() || !parameterValue(device, "target").isEmpty()) {
       // If the device's controller is unknown, plugs can be compared only within the same device.
@@ -106,7 +107,8 @@ final class FenceDeviceCheck {
   }
 
   private List<String> reservationKeys(Primitive device, Node node) {
-    String key = parameterValue(device, "key");
+    // fence_scsi derives the key from nodename.
+    String key = firstValue(device, "key", "nodename");
     List<String> keys =
         key.isEmpty() ? mappedPlugs(device, node) : key.contains(" ") ? List.of() : List.of(key);
     String disks = parameterValue(device, "devices");
@@ -123,6 +125,15 @@ final class FenceDeviceCheck {
     } catch (IllegalArgumentException e) {
       return List.of(); // The check of the devices' coverage reports a malformed map.
     }
+  }
+
+  /** Returns the plug that a device uses for every target; empty if it has none. */
+  private String fixedPlug(Primitive device) {
+    return Stream.of("plug", "port")
+        .map(name -> parameterValue(device, name))
+        .filter(value -> !value.isEmpty() && !value.equals("dynamic"))
+        .findFirst()
+        .orElse("");
   }
 
   private String firstValue(Primitive device, String parameter, String alias) {
