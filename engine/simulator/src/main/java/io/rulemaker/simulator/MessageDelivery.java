@@ -72,6 +72,13 @@ public final class MessageDelivery {
     return 2 * ms;
   }
 
+  /** Returns whether messages of a machine can be lost, or take longer than a time in ms. */
+  boolean isUnreliable(String machine, long toleratedMs) {
+    return dropPermille > 0
+        || isSuspended(machine)
+        || slowestMs + extraLatencyMs.getOrDefault(machine, 0L) > toleratedMs;
+  }
+
   /** Sets whether services receive messages from senders outside their view; true by default. */
   public void setAcceptsUnknownSenders(boolean accepts) {
     acceptsUnknownSenders = accepts;

@@ -9,6 +9,9 @@ import java.util.SplittableRandom;
  * The same seed gives the same choices on every machine. {@link None} makes fixed choices.
  */
 public class RandomChoices {
+  /** The upper limit of {@link #fencingMs}. */
+  public static final long MAX_FENCING_MS = 4_000;
+
   private final SplittableRandom random;
 
   public RandomChoices(long seed) {
@@ -67,7 +70,7 @@ public class RandomChoices {
 
   /** Returns how long a fence device takes to switch the power, in ms. */
   public long fencingMs() {
-    return skewedLow(300, 4_000);
+    return skewedLow(300, MAX_FENCING_MS);
   }
 
   /** Returns how long a machine takes to boot after a reset, in ms; negative if it stays off. */

@@ -43,6 +43,14 @@ public final class SimulatedFenceDevices {
   private final Set<String> broken = new HashSet<>();
   private final Set<String> fenced = new HashSet<>();
   private final List<Unfencing> unfencings = new ArrayList<>();
+  private FenceLatency normalLatency = FenceLatency.NONE;
+
+  /** The total length of the periods in which the normal latency delays a command, in ms. */
+  private long scheduledDelayMs;
+
+  /** The end of the last of these periods, in ms. */
+  private long delayedUntilMs;
+
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
@@ -149,8 +157,15 @@ public final class SimulatedFenceDevices {
       Consumer<Runnable> process,
       Consumer<ProcessOutcome> whenDone) {
     long leftMs = Math.max(0, spec.timeoutMs() - elapsedMs);
-    long switchMs = random.fencingMs() + extraLatencyMs;
-    long replyMs = confirmDelayMs;
+    boolean fences = !action.equals("on");
+    FenceLatency latency = fences ? normalLatency : FenceLatency.NONE;
+    long switchMs = random.fencingMs() + extraLatencyMs + latency.switchMs();
+    long replyMs = confirmDelayMs + latency.confirmMs();
+    FenceCall call = new FenceCall(cluster.machine(host).service(), target, cluster.time().nowMs());
+    if (fences) {
+      recordDelay(latency.totalMs());
+      cluster.notifyWatchers(watcher -> watcher.deviceCalled(call));
+    }
     boolean timesOut = switchMs + replyMs > leftMs;
     if (timesOut) {
       ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", spec.timeoutMs());
@@ -163,12 +178,26 @@ public final class SimulatedFenceDevices {
     Runnable effect =
         () -> {
           boolean superseded = action.equals("on") && !unfencings.remove(unfencing);
-          ProcessOutcome outcome = superseded ? exited(0, "") : apply(host, spec, action, target);
+          ProcessOutcome outcome = superseded ? exited(0, "") : apply(call, spec, action);
           if (!timesOut) {
+            if (fences && outcome.succeeded()) {
+              cluster.time().after(replyMs, () -> process.accept(() -> notifyConfirmed(call)));
+            }
             cluster.time().after(replyMs, () -> whenDone.accept(outcome));
           }
         };
     cluster.time().after(switchMs, usesReservations(spec) ? () -> process.accept(effect) : effect);
+  }
+
+  private void notifyConfirmed(FenceCall call) {
+    cluster.notifyWatchers(watcher -> watcher.deviceConfirmed(call));
+  }
+
+  /** Records a delay that begins now. Overlapping delays count once. */
+  private void recordDelay(long ms) {
+    long nowMs = cluster.time().nowMs();
+    scheduledDelayMs += nowMs + ms - Math.max(nowMs, delayedUntilMs);
+    delayedUntilMs = nowMs + ms;
   }
 
   /** An unfencing that has not taken effect yet. */
@@ -179,7 +208,9 @@ public final class SimulatedFenceDevices {
     }
   }
 
-  private ProcessOutcome apply(String host, ProcessSpec spec, String action, String target) {
+  private ProcessOutcome apply(FenceCall call, ProcessSpec spec, String action) {
+    String host = call.fencer().node();
+    String target = call.target();
     keysRegistered |= action.equals("on");
     if (!action.equals("on") && !cluster.actualState().canWrite(host)) {
       return new ProcessOutcome(Ending.EXITED, 1, "", "this host cannot reach the storage", 0);
@@ -195,6 +226,7 @@ public final class SimulatedFenceDevices {
     }
     if (!action.equals("on")) {
       fenced.add(target);
+      cluster.notifyWatchers(watcher -> watcher.deviceActing(call));
       SimulatedService fencer = cluster.machine(host).service();
       unfencings.removeIf(each -> each.target().equals(target) && each.isLostTo(fencer));
     }
@@ -220,6 +252,26 @@ public final class SimulatedFenceDevices {
 
   private static ProcessOutcome exited(int exitCode, String output) {
     return new ProcessOutcome(Ending.EXITED, exitCode, output, "", 0);
+  }
+
+  /** Makes the devices slow for the whole simulation. Call it before the first fencing. */
+  public void setNormalLatency(FenceLatency latency) {
+    normalLatency = latency;
+  }
+
+  public FenceLatency normalLatency() {
+    return normalLatency;
+  }
+
+  /** Returns for how long the normal latency has delayed at least one command so far, in ms. */
+  public long accumulatedDelayMs() {
+    return scheduledDelayMs - Math.max(0, delayedUntilMs - cluster.time().nowMs());
+  }
+
+  /** Returns whether a slow device is still working on a command. */
+  public boolean isSlowCommandPending() {
+    return normalLatency.isSlow()
+        && cluster.time().nowMs() <= delayedUntilMs + RandomChoices.MAX_FENCING_MS;
   }
 
   /** Delays power switching by the given time in ms. */

@@ -34,6 +34,9 @@ public final class SimulatedMachine {
    */
   private static final int MAX_DRIFT_PPM = 5_000;
 
+  /** A message latency that no loss detection time can mistake for a failure, in ms. */
+  private static final long HARMLESS_LATENCY_MS = 50;
+
   private final VirtualCluster cluster;
   private final String name;
   private final RandomChoices random;
@@ -193,6 +196,18 @@ public final class SimulatedMachine {
   /** Returns whether the cluster service is running, even if it is paused. */
   public boolean serves() {
     return service != null && service.alive();
+  }
+
+  /**
+   * Returns whether a lasting fault affects the processes, the disk or the links of this machine.
+   */
+  public boolean isImpaired() {
+    SimulatedNetwork network = cluster.network();
+    return frozen
+        || (serves() && (!service.responds() || service.isStalled()))
+        || disk.isFaulty()
+        || network.hasCutLink(name)
+        || network.delivery().isUnreliable(name, HARMLESS_LATENCY_MS);
   }
 
   /** Steps the wall clock forward, or back if the offset is negative. */

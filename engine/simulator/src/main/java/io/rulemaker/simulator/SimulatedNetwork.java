@@ -218,6 +218,13 @@ public final class SimulatedNetwork {
         || isIsolated(to);
   }
 
+  /** Returns whether a fault blocks any link from or to a machine. */
+  boolean hasCutLink(String machine) {
+    return isCutOff(machine)
+        || isIsolated(machine)
+        || cut.stream().anyMatch(link -> link.from().equals(machine) || link.to().equals(machine));
+  }
+
   boolean isCutOff(String machine) {
     return cutOff.contains(machine);
   }

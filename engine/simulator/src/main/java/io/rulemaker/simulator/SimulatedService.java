@@ -217,6 +217,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Kills the process. Its resources keep running. */
   public void kill() {
+    if (alive() && machine.isOn()) {
+      cluster.notifyWatchers(watcher -> watcher.killed(node()));
+    }
     exit(false);
   }
 

@@ -56,6 +56,7 @@ public final class VirtualCluster {
   private Function<PolicySet, Controller.Decider> deciderFactory =
       set -> new SchedulerSession(new Scheduler(set))::decide;
 
+  private long maxBootMs = Long.MAX_VALUE;
   private long decisionMs;
   private long outdatedDecisionEndMs;
   private long isolationTimeoutMs;
@@ -346,8 +347,21 @@ public final class VirtualCluster {
     }
   }
 
+  /** Limits the time that a machine takes to boot by itself, in ms. */
+  public void limitBootTime(long ms) {
+    maxBootMs = ms;
+  }
+
+  /** Crashes a running machine, which then boots by itself. */
+  public void crash(SimulatedMachine machine) {
+    if (machine.isOn()) {
+      machine.powerOff("crash");
+      reboot(machine);
+    }
+  }
+
   private void reboot(SimulatedMachine machine) {
-    long afterMs = random.rebootMs();
+    long afterMs = Math.min(maxBootMs, random.rebootMs());
     if (afterMs >= 0) {
       time.after(afterMs, () -> boot(machine));
     }

@@ -46,6 +46,15 @@ public interface Watcher {
   /** Called when a fencing request arrives at a member's fencer. */
   default void fencing(SimulatedService service, Effect.FenceNode action) {}
 
+  /** Called when a fence device receives a command to fence a machine. */
+  default void deviceCalled(FenceCall call) {}
+
+  /** Called just before a fence device switches the power or the storage of its target. */
+  default void deviceActing(FenceCall call) {}
+
+  /** Called when a fencer learns that its command has succeeded. */
+  default void deviceConfirmed(FenceCall call) {}
+
   /** Called when the witness has responded. The response may still be lost. */
   default void witnessResponded(WitnessVoteRequest request, WitnessVoteResponse response) {}
 
@@ -57,6 +66,9 @@ public interface Watcher {
 
   /** Called when a machine has lost power. */
   default void poweredOff(String node) {}
+
+  /** Called when a service is killed or crashes while its machine keeps running. */
+  default void killed(String node) {}
 
   /** Called when a member detects a problem of its disk, or with null when the disk recovers. */
   default void diskChanged(String node, String problem) {}
