@@ -109,7 +109,6 @@ final class ConvergenceChecker {
                 this::findRestriction,
                 () -> findFailedStop(states.get(0).cib()),
                 () -> findBlockingFailure(leading().cib()),
-                () -> findHeldFencing(leading()),
                 this::findMisplacedResource,
                 this::findRunningOrphan,
                 this::findPossibleHolder)
@@ -247,14 +246,6 @@ final class ConvergenceChecker {
 
   private Element section(String name) {
     return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
-  }
-
-  /** Returns the note about a fencing that is held back, which begins with the node; or null. */
-  static String findHeldFencing(Reply.State state) {
-    return state.notes().stream()
-        .filter(note -> note.contains("is not fenced again"))
-        .findFirst()
-        .orElse(null);
   }
 
   private String findRestriction() {

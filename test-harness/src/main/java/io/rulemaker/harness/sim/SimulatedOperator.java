@@ -48,7 +48,6 @@ final class SimulatedOperator {
   private int loads;
   private SimulatedMachine spared;
   private ConfigurationRepair repair;
-  private String lastHeldFencing;
 
   /**
    * A change that one member of a two-node cluster acknowledged without the other member.
@@ -323,7 +322,8 @@ final class SimulatedOperator {
 
   /**
    * Responds to what the status shows, and otherwise sends no command. Any command causes a new
-   * decision, which would hide a cluster that has stalled.
+   * decision, which would hide a cluster that has stalled. For the same reason, nothing is cleaned
+   * up while a failure remains that the cluster must recover by fencing.
    */
   void followStatus() {
     queryState(
@@ -331,25 +331,21 @@ final class SimulatedOperator {
           if (isRepairing(state.cib())) {
             undoRestrictions(state);
           }
-          StatusView status = StatusView.of(state, cluster.time().nowMs() / 1000);
-          if (!status.cluster().failedOperations.isEmpty()
-              || status.health().problems().stream().anyMatch(each -> each.kind().equals("failed"))
-              || ConvergenceChecker.findFailedStop(state.cib()) != null) {
-            cleanUp(true);
+          if (!FencedFailures.awaitRecovery(state.cib())) {
+            clearFailures(state);
           }
-          fenceIfCleanupFailed(ConvergenceChecker.findHeldFencing(state));
-          status.uncertainty().holders().forEach(this::followRemedy);
           PolicyRecord.of(state.cib()).disabled().forEach(each -> enableIfSound(each.file()));
         });
   }
 
-  /** Follows the second remedy for a fencing that is held back, if the first has not helped. */
-  private void fenceIfCleanupFailed(String heldFencing) {
-    if (heldFencing != null && heldFencing.equals(lastHeldFencing)) {
-      String node = heldFencing.substring(0, heldFencing.indexOf(' '));
-      ask("fence " + node, new Command.FenceNow(node, "reboot"), reply -> {});
+  private void clearFailures(Reply.State state) {
+    StatusView status = StatusView.of(state, cluster.time().nowMs() / 1000);
+    if (!status.cluster().failedOperations.isEmpty()
+        || status.health().problems().stream().anyMatch(each -> each.kind().equals("failed"))
+        || ConvergenceChecker.findFailedStop(state.cib()) != null) {
+      cleanUp(true);
     }
-    lastHeldFencing = heldFencing;
+    status.uncertainty().holders().forEach(this::followRemedy);
   }
 
   /** Enables a library policy that an injected failure has disabled, so that its bans end. */
