@@ -196,6 +196,12 @@ final class TryCommand extends HarnessCommand {
               description = "Simulate only clusters on this bus: jgroups or kafka (default: both).")
           ClusterShape.Bus bus,
       @Option(
+              names = "--fence-speed",
+              paramLabel = "SPEED",
+              description =
+                  "Simulate only fence devices of this speed: fast or slow (default: both).")
+          ClusterShape.FenceSpeed fenceSpeed,
+      @Option(
               names = "--liveness",
               description =
                   "Keep a quorum of members healthy, inject permanent faults into the others, and"
@@ -217,7 +223,7 @@ final class TryCommand extends HarnessCommand {
     if (liveness && disturbances) {
       throw new CommandFailure(ExitCodes.USAGE, "Specify either --liveness or --disturbances.");
     }
-    ClusterShape shape = new ClusterShape(witness, executors, bus);
+    ClusterShape shape = new ClusterShape(witness, executors, bus, fenceSpeed);
     if (disturbances) {
       return simulate(seeds, (seed, trace) -> DisturbanceRun.run(seed, shape, trace));
     }

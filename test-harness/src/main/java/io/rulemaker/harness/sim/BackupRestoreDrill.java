@@ -93,7 +93,7 @@ record BackupRestoreDrill(
     WitnessVerdict reported = survivor.state().voting().witness();
     members.get(failed).setBroken(true);
     cluster.pass(15_000); // Give the survivor time to detect the failure.
-    Deadlines.await(
+    Deadline.await(
         cluster,
         TIMEOUT_MS,
         () -> isQuorate(survivor),

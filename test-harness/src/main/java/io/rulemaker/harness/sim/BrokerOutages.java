@@ -132,8 +132,8 @@ final class BrokerOutages implements Watcher {
       return;
     }
     if (fencesWithoutQuorum) {
-      pending.add(
-          new PendingFencing(target, cluster.time().nowMs() + action.request().timeoutMs()));
+      long longestMs = action.request().timeoutMs() + cluster.fencer().normalLatency().totalMs();
+      pending.add(new PendingFencing(target, cluster.time().nowMs() + longestMs));
     }
     if (down.contains(target)) {
       return;

@@ -9,12 +9,32 @@ import java.util.Locale;
  * @param witness whether every cluster has two members and a witness
  * @param executors whether every cluster has executors
  * @param bus the bus of every cluster; null for either
+ * @param fenceSpeed the speed of every fence device; null for either
  */
-public record ClusterShape(boolean witness, boolean executors, Bus bus) {
+public record ClusterShape(boolean witness, boolean executors, Bus bus, FenceSpeed fenceSpeed) {
   static final ClusterShape ANY =
       new ClusterShape(/* witness= */ false, /* executors= */ false, null);
   static final ClusterShape WITH_WITNESS =
       new ClusterShape(/* witness= */ true, /* executors= */ false, null);
+
+  static final ClusterShape WITH_FAST_FENCING =
+      new ClusterShape(/* witness= */ false, /* executors= */ false, null, FenceSpeed.FAST);
+
+  /** Creates a shape with fence devices of either speed. */
+  public ClusterShape(boolean witness, boolean executors, Bus bus) {
+    this(witness, executors, bus, null);
+  }
+
+  /** Whether fence devices have a lasting latency. */
+  public enum FenceSpeed {
+    FAST,
+    SLOW;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** The transport whose behavior is simulated. */
   public enum Bus {
@@ -33,10 +53,17 @@ public record ClusterShape(boolean witness, boolean executors, Bus bus) {
     return bus == null ? chosen : bus == Bus.KAFKA;
   }
 
+  /** Chooses the speed of the device. A restriction does not change the later random choices. */
+  boolean hasSlowFenceDevice(int percent, RandomChoices random) {
+    boolean chosen = random.percent(percent);
+    return fenceSpeed == null ? chosen : fenceSpeed == FenceSpeed.SLOW;
+  }
+
   /** Returns the options of {@code try faults} for this shape, each preceded by a space. */
   String options() {
     return (witness ? " --witness" : "")
         + (executors ? " --executors" : "")
-        + (bus == null ? "" : " --bus " + bus);
+        + (bus == null ? "" : " --bus " + bus)
+        + (fenceSpeed == null ? "" : " --fence-speed " + fenceSpeed);
   }
 }

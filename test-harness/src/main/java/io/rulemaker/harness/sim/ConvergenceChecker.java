@@ -61,7 +61,7 @@ final class ConvergenceChecker {
    *
    * @param when the phase name for messages
    * @param intervene an operator intervention that runs every 20 s until the cluster converges
-   * @throws InvariantViolation if convergence takes more than 300 s
+   * @throws InvariantViolation if convergence exceeds a {@link Deadline} of 300 s
    */
   static ConvergenceChecker await(
       VirtualCluster cluster, SimulatedOperator operator, String when, Runnable intervene) {
@@ -75,13 +75,13 @@ final class ConvergenceChecker {
   }
 
   private void await(String when, Runnable intervene) {
-    long beginMs = cluster.time().nowMs();
-    long nextInterventionMs = beginMs + INTERVENTION_INTERVAL_MS;
+    Deadline deadline = new Deadline(cluster, CONVERGENCE_TIMEOUT_MS);
+    long nextInterventionMs = cluster.time().nowMs() + INTERVENTION_INTERVAL_MS;
     while (obstacle() != null) {
-      if (cluster.time().nowMs() > beginMs + CONVERGENCE_TIMEOUT_MS) {
+      if (deadline.hasPassed()) {
         throw new InvariantViolation(
             "the cluster did not converge within %s s %s: %s"
-                .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, obstacle));
+                .formatted(deadline.limitMs() / 1000, when, obstacle));
       }
       if (cluster.time().nowMs() > nextInterventionMs) {
         nextInterventionMs += INTERVENTION_INTERVAL_MS;
@@ -111,7 +111,8 @@ final class ConvergenceChecker {
                 () -> findBlockingFailure(leading().cib()),
                 this::findMisplacedResource,
                 this::findRunningOrphan,
-                this::findPossibleHolder)
+                this::findPossibleHolder,
+                this::findPendingFenceCommand)
             .map(Supplier::get)
             .filter(Objects::nonNull)
             .findFirst()
@@ -246,6 +247,11 @@ final class ConvergenceChecker {
 
   private Element section(String name) {
     return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
+  }
+
+  /** A node can rejoin before the device executes a command, which cannot be canceled. */
+  private String findPendingFenceCommand() {
+    return cluster.fencer().isSlowCommandPending() ? "a fence device is still working" : null;
   }
 
   private String findRestriction() {

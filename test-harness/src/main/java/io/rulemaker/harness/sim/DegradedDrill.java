@@ -230,6 +230,6 @@ final class DegradedDrill {
   }
 
   private void await(BooleanSupplier condition, Supplier<String> violation) {
-    Deadlines.await(cluster, TIMEOUT_MS, condition, violation);
+    Deadline.await(cluster, TIMEOUT_MS, condition, violation);
   }
 }

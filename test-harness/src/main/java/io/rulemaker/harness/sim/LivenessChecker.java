@@ -26,7 +26,10 @@ final class LivenessChecker implements Watcher {
   private final List<SimulatedMachine> core;
   private final List<String> resources;
   private final long maxOutageMs;
-  private final Map<String, Long> lastAvailableMs = new HashMap<>();
+
+  /** The limit of each outage, which begins when the resource was last available. */
+  private final Map<String, Deadline> deadlines = new HashMap<>();
+
   private final List<HostFault> faults = new ArrayList<>();
   private boolean forbidsDisruption;
 
@@ -46,7 +49,7 @@ final class LivenessChecker implements Watcher {
     this.core = core;
     this.resources = resources;
     this.maxOutageMs = maxOutageMs;
-    resources.forEach(resource -> lastAvailableMs.put(resource, cluster.time().nowMs()));
+    resources.forEach(resource -> deadlines.put(resource, new Deadline(cluster, maxOutageMs)));
   }
 
   /** From now on, treats a power-off or resource stop on a healthy member as a violation. */
@@ -59,25 +62,25 @@ final class LivenessChecker implements Watcher {
   }
 
   /**
-   * Runs the cluster for a time in ms.
+   * Runs the cluster for a time in ms, plus the time that a slow fence device takes.
    *
    * @throws InvariantViolation if a guarantee is violated
    */
   void observe(long ms) {
-    for (long passedMs = 0; passedMs < ms; passedMs += SAMPLE_INTERVAL_MS) {
+    Deadline end = new Deadline(cluster, ms);
+    for (long passedMs = 0; passedMs < end.limitMs(); passedMs += SAMPLE_INTERVAL_MS) {
       cluster.pass(SAMPLE_INTERVAL_MS);
       resources.forEach(this::checkAvailable);
     }
   }
 
   private void checkAvailable(String resource) {
-    long nowMs = cluster.time().nowMs();
     if (cluster.actualState().nodesOf(resource).stream().anyMatch(this::isReachable)) {
-      lastAvailableMs.put(resource, nowMs);
-    } else if (nowMs - lastAvailableMs.get(resource) > maxOutageMs) {
+      deadlines.put(resource, new Deadline(cluster, maxOutageMs));
+    } else if (deadlines.get(resource).hasPassed()) {
       throw new InvariantViolation(
           "%s has been unavailable for more than %d s although a quorum is healthy"
-              .formatted(resource, maxOutageMs / 1000));
+              .formatted(resource, deadlines.get(resource).limitMs() / 1000));
     }
   }
 

@@ -10,6 +10,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.CibQueries;
+import io.rulemaker.simulator.FenceLatency;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -48,7 +49,15 @@ public final class LivenessRun {
 
   private static final long RETRY_MS = 5_000;
 
+  /** Nearly half of the runs have a device, so a quarter of all runs has a slow one. */
+  private static final int SLOW_DEVICE_PERCENT = 55;
+
   private final long seed;
+
+  /** The choices that only runs with a slow device make. They do not affect the other runs. */
+  private final RandomChoices slowFencing;
+
+  private final FenceLatency fenceLatency;
   private final RandomChoices random;
   private final Fencing fencing;
   private final boolean recovery;
@@ -81,6 +90,12 @@ public final class LivenessRun {
     this.cluster =
         new VirtualCluster(
             votes, PolicySet.builtIn(), cib, SimulationRun.START_MS, random.split(), trace);
+    this.slowFencing = new RandomChoices(~seed).split();
+    this.fenceLatency =
+        fencing == Fencing.DEVICE
+            ? SlowFencing.draw(shape, SLOW_DEVICE_PERCENT, slowFencing)
+            : FenceLatency.NONE;
+    SlowFencing.install(cluster, fenceLatency);
     if (shape.usesKafka(random)) {
       cluster.network().useBrokers();
     }
@@ -168,6 +183,11 @@ public final class LivenessRun {
     int withinMs = 20 * (int) timeout.ms();
     boolean stalled = false;
     for (SimulatedMachine machine : faulty) {
+      if (fenceLatency.isSlow() && slowFencing.percent(50)) {
+        history.add(machine.name() + " crashes and boots");
+        cluster.time().after(slowFencing.between(0, withinMs), () -> cluster.crash(machine));
+        continue;
+      }
       List<Kind> kinds = pickFaults(machine, permanentFaults(slowCore));
       stalled |= kinds.equals(STALLING);
       for (Kind kind : kinds) {
@@ -185,8 +205,9 @@ public final class LivenessRun {
 
   /** A failover needs no commit, so only a configuration change shows a stalled leader. */
   private void requireCommit(SimulatedOperator operator, LivenessChecker liveness) {
-    for (long ms = 0; operator.acknowledged().isEmpty(); ms += RETRY_MS) {
-      if (ms > maxOutageMs()) {
+    Deadline deadline = new Deadline(cluster, maxOutageMs());
+    while (operator.acknowledged().isEmpty()) {
+      if (deadline.hasPassed()) {
         throw new InvariantViolation("no change was committed although a quorum is healthy");
       }
       operator.submitMarkerChange(() -> {});
@@ -290,7 +311,7 @@ public final class LivenessRun {
             cluster.machines().size(),
             cluster.witness() == null ? "" : " and a witness",
             cluster.network().usesBrokers() ? " on Kafka" : "",
-            fencing,
+            fenceLatency.isSlow() ? fencing + " with latency " + fenceLatency : fencing,
             timeout,
             core.stream().map(SimulatedMachine::name).toList(),
             String.join(", ", history));

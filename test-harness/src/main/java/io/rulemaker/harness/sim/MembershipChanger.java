@@ -101,13 +101,14 @@ final class MembershipChanger {
    * repaired, because the other members may lack quorum without it.
    */
   void finish(Runnable intervene) {
-    long untilMs = cluster.time().nowMs() + TIMEOUT_MS;
+    Deadline deadline = new Deadline(cluster, TIMEOUT_MS);
+    long repairMs = cluster.time().nowMs() + TIMEOUT_MS / 2;
     while (!pending.isEmpty()) {
-      if (cluster.time().nowMs() > untilMs) {
+      if (deadline.hasPassed()) {
         throw new InvariantViolation(
             "a membership change did not complete: " + pending + ", " + configured());
       }
-      if (broken != null && cluster.time().nowMs() > untilMs - TIMEOUT_MS / 2) {
+      if (broken != null && cluster.time().nowMs() > repairMs) {
         broken.setBroken(false);
         broken = null;
       }

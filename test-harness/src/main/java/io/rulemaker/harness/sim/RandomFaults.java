@@ -109,6 +109,19 @@ final class RandomFaults {
     }
   }
 
+  /** Schedules up to two crashes within {@code withinMs}, after which the host boots by itself. */
+  void planCrashes(long withinMs, RandomChoices crashes) {
+    for (int left = crashes.between(0, 2); left > 0; left--) {
+      later(
+          crashes.between(0, (int) withinMs - 1),
+          () -> {
+            SimulatedMachine machine = crashes.pick(cluster.all());
+            record("crash " + machine.name());
+            cluster.crash(machine);
+          });
+    }
+  }
+
   /**
    * Starts the nodes at different times, with some links initially down in one or both directions.
    */

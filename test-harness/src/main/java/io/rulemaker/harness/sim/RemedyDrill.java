@@ -201,13 +201,13 @@ final class RemedyDrill {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    for (int i = 0; i < timeoutSeconds; i++) {
-      cluster.pass(1_000);
-      if (condition.getAsBoolean()) {
-        return;
+    Deadline deadline = new Deadline(cluster, (timeoutSeconds - 1) * 1_000L);
+    do {
+      if (deadline.hasPassed()) {
+        throw violation(what);
       }
-    }
-    throw violation(what);
+      cluster.pass(1_000);
+    } while (!condition.getAsBoolean());
   }
 
   private InvariantViolation violation(String expected) {

@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.simulator.CibQueries;
+import io.rulemaker.simulator.FenceLatency;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.EnumMap;
@@ -19,7 +20,11 @@ import java.util.stream.IntStream;
 
 /** The options that a seed has drawn, and the cluster that they describe. */
 final class RunOptions {
+  /** Three quarters of the runs have a device, so a quarter of all runs has a slow one. */
+  private static final int SLOW_DEVICE_PERCENT = 33;
+
   private final long seed;
+  private final FenceLatency fenceLatency;
   private final Map<RunOption, String> values = new EnumMap<>(RunOption.class);
 
   RunOptions(long seed, ClusterShape shape) {
@@ -29,6 +34,11 @@ final class RunOptions {
     }
     restrictTo(shape);
     removeInapplicable();
+    this.fenceLatency =
+        has(RunOption.FENCE_DEVICE)
+            ? SlowFencing.draw(shape, SLOW_DEVICE_PERCENT, random("fence latency"))
+            : FenceLatency.NONE;
+    removeUnattainableTimeouts();
   }
 
   /** Returns the random sequence for one purpose. Adding a purpose does not affect the others. */
@@ -95,6 +105,18 @@ final class RunOptions {
         RunOption.EMPTY_DISKS);
   }
 
+  /** Removes the configured timeouts within which the device could never confirm a fencing. */
+  private void removeUnattainableTimeouts() {
+    for (RunOption timeout :
+        List.of(
+            RunOption.STONITH_TIMEOUT, RunOption.PCMK_OFF_TIMEOUT, RunOption.PCMK_REBOOT_TIMEOUT)) {
+      keepIf(
+          has(timeout)
+              && SlowFencing.confirmsWithin(fenceLatency, Durations.intervalMs(get(timeout))),
+          timeout);
+    }
+  }
+
   private void keepIf(boolean applicable, RunOption... options) {
     if (!applicable) {
       List.of(options).forEach(values::remove);
@@ -117,6 +139,14 @@ final class RunOptions {
 
   boolean fences() {
     return !has(RunOption.STONITH_ENABLED);
+  }
+
+  FenceLatency fenceLatency() {
+    return fenceLatency;
+  }
+
+  boolean fencesPower() {
+    return "power".equals(get(RunOption.FENCE_DEVICE));
   }
 
   boolean fencesStorage() {
@@ -229,6 +259,7 @@ final class RunOptions {
   /** Returns the options that differ from their defaults, as {@code name=value} words. */
   @Override
   public String toString() {
-    return values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    return values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "))
+        + (fenceLatency.isSlow() ? " fence-latency=" + fenceLatency : "");
   }
 }

@@ -31,6 +31,7 @@ public final class SimulationRun {
   private final Element cib;
   private final VirtualCluster cluster;
   private final SafetyChecker safety;
+  private final ServiceTruth truth;
   private final CommitChecker commits;
   private final DowntimeChecker downtime;
   private final SimulatedOperator operator;
@@ -56,7 +57,7 @@ public final class SimulationRun {
     this.safety = SafetyChecker.watch(cluster, options.guaranteesExclusion());
     this.commits = new CommitChecker(cluster);
     this.operator = new SimulatedOperator(cluster, options.random("operator"));
-    ServiceTruth truth = new ServiceTruth(cluster);
+    this.truth = new ServiceTruth(cluster);
     this.randomFaults = new RandomFaults(cluster, operator, truth, options.random("faults"));
     this.session = new OperatorSession(cluster, operator, randomFaults, options.random("session"));
     this.membership = new MembershipChanger(cluster, options.random("membership"));
@@ -69,11 +70,11 @@ public final class SimulationRun {
             truth,
             options.random("observer").pick(cluster.machines()),
             options.guaranteesExclusion());
-    buildEnvironment(truth, options.random("environment"));
-    startCheckers(truth);
+    buildEnvironment(options.random("environment"));
+    startCheckers();
   }
 
-  private void buildEnvironment(ServiceTruth truth, RandomChoices random) {
+  private void buildEnvironment(RandomChoices random) {
     cluster.setDeciderFactory(MirroredDecider::new);
     cluster.addExecutors(options.executors(), random.between(5_000, 60_000), random);
     if ("kafka".equals(options.get(RunOption.BUS))) {
@@ -83,6 +84,7 @@ public final class SimulationRun {
       brokers = ProductionDetectors.install(cluster, random.split());
       randomFaults.useBrokers(brokers);
     }
+    SlowFencing.install(cluster, options.fenceLatency());
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
       // A resource with another prerequisite than the default starts before the unfencing.
@@ -103,7 +105,7 @@ public final class SimulationRun {
     }
   }
 
-  private void startCheckers(ServiceTruth truth) {
+  private void startCheckers() {
     operator.checkAcknowledgements(commits::checkAcknowledged);
     List.of(
             truth,
@@ -232,6 +234,9 @@ public final class SimulationRun {
     // With many faults, the cluster often lacks quorum and rejects the operator's commands.
     boolean calm = random.percent(35);
     randomFaults.plan(calm ? 1 : random.between(2, 12), phaseMs);
+    if (options.fenceLatency().isSlow()) {
+      randomFaults.planCrashes(phaseMs, options.random("crashes"));
+    }
     boolean aimed = random.percent(75);
     if (aimed) {
       new AimedFaults(cluster, operator, randomFaults, random.split())
@@ -264,7 +269,7 @@ public final class SimulationRun {
     }
   }
 
-  /** Ends about half of the runs with one of the drills that apply to the cluster. */
+  /** Ends most runs with one of the drills that apply to the cluster. */
   private void runDrill(RandomChoices random) {
     int members = cluster.machines().size();
     if (brokers != null && members > 1 && random.percent(20)) {

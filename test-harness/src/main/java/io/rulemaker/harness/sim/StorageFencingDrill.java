@@ -2,6 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.simulator.FenceCall;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -15,7 +16,7 @@ import io.rulemaker.simulator.Watcher;
  * service. Random faults rarely keep a fenced host running for long enough.
  */
 final class StorageFencingDrill implements Watcher {
-  private static final int FENCING_TIMEOUT_SECONDS = 300;
+  private static final long FENCING_TIMEOUT_MS = 300_000;
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
@@ -26,6 +27,7 @@ final class StorageFencingDrill implements Watcher {
   private boolean excluded;
 
   private boolean rebooted;
+  private boolean confirmed;
 
   /** Whether the other members have lost the target. */
   private boolean lost;
@@ -59,10 +61,7 @@ final class StorageFencingDrill implements Watcher {
     if (needsRepair) {
       repairDevice();
     }
-    for (int i = 0; i < FENCING_TIMEOUT_SECONDS && hasAccess(); i++) {
-      cluster.pass(1_000);
-    }
-    excluded = !hasAccess() && !rebooted;
+    excluded = new Deadline(cluster, FENCING_TIMEOUT_MS).runUntil(this::isFenced) && !rebooted;
     cluster.pass(10_000);
     if (crashes || random.percent(50)) {
       target.kill();
@@ -89,6 +88,16 @@ final class StorageFencingDrill implements Watcher {
               return "Repaired the fence device";
             }));
     cluster.fencer().setBroken(target.name(), false);
+  }
+
+  /** The cluster cannot know of a fencing before a slow device has confirmed it. */
+  private boolean isFenced() {
+    return !hasAccess() && (confirmed || !cluster.fencer().normalLatency().isSlow());
+  }
+
+  @Override
+  public void deviceConfirmed(FenceCall call) {
+    confirmed |= call.target().equals(target.name());
   }
 
   private boolean hasAccess() {

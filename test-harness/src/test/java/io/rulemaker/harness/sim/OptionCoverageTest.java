@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.option.OptionDefinition;
 import io.rulemaker.cib.option.OptionGroup;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.simulator.FenceLatency;
 import io.rulemaker.simulator.RandomChoices;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -99,6 +100,17 @@ class OptionCoverageTest {
     for (RunOption option : RunOption.values()) {
       assertTrue(valuesOf(option).containsAll(option.choices()), option.toString());
     }
+  }
+
+  @Test
+  void aboutOneRunInFourHasSlowFenceDevice() {
+    List<FenceLatency> slow =
+        RUNS.stream().map(RunOptions::fenceLatency).filter(FenceLatency::isSlow).toList();
+
+    assertEquals(0.25, (double) slow.size() / RUNS.size(), 0.03);
+    assertTrue(slow.stream().anyMatch(latency -> latency.switchMs() > 80_000));
+    assertTrue(slow.stream().anyMatch(latency -> latency.confirmMs() > 60_000));
+    assertTrue(slow.stream().anyMatch(latency -> latency.totalMs() < 2_000));
   }
 
   @Test

@@ -50,7 +50,10 @@ class SimulationRunTest {
     assertOnlyListedSeedsFail(COUNT / 4, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
   }
 
-  /** Each of these seeds has found a defect. A change of the simulator can alter their course. */
+  /**
+   * Each of these seeds has found a defect with a fast fence device. A change of the simulator can
+   * alter their course.
+   */
   @Test
   @Tag("system")
   void regressionSeedsPass() throws YamlException {
@@ -66,7 +69,7 @@ class SimulationRunTest {
             2114616, 2114884, 2119164, 2121345, 2123039, 2123129, 2124481, 2125068, 2126462,
             2126272, 2136303, 2137923, 2138208, 2150863, 2153201, 2153493, 2154351, 2155361,
             2156345, 2158975, 2159951, 2167295, 2178206, 2179443, 2185221, 2185630),
-        seed -> SimulationRun.run(seed, null));
+        seed -> SimulationRun.run(seed, ClusterShape.WITH_FAST_FENCING, null));
   }
 
   /** The other tests cover the listed seeds in their own ranges. */
