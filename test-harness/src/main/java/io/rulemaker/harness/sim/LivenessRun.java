@@ -154,6 +154,7 @@ public final class LivenessRun {
 
   private void simulate() {
     SafetyChecker.watch(cluster);
+    RepeatedFencingChecker.watch(cluster);
     cluster.all().forEach(cluster::boot);
     SimulatedOperator operator = new SimulatedOperator(cluster, random);
     ConvergenceChecker.await(cluster, operator, "at the start", () -> {});

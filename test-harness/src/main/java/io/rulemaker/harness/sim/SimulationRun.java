@@ -116,6 +116,7 @@ public final class SimulationRun {
             new FencingChecker(cluster),
             new RepetitionChecker())
         .forEach(cluster::watch);
+    RepeatedFencingChecker.watch(cluster);
     if (options.guaranteesExclusion() && cluster.hasWatchdogs()) {
       cluster.watch(new WatchdogChecker(cluster));
     }
