@@ -293,6 +293,11 @@ public final class SimulationRun {
     } else if (members > 1 && random.percent(30)) {
       prepareDrill("degraded");
       new DegradedDrill(cluster, operator, randomFaults, random).run();
+    } else if (members >= 3 && FailingResourceDrill.appliesTo(options)) {
+      prepareDrill("failing resource");
+      new FailingResourceDrill(cluster, operator, truth, random)
+          .run(() -> awaitConvergence("during the failing resource drill"));
+      awaitConvergence("after the failing resource drill");
     }
   }
 
