@@ -298,6 +298,9 @@ public final class SimulationRun {
       new FailingResourceDrill(cluster, operator, truth, random)
           .run(() -> awaitConvergence("during the failing resource drill"));
       awaitConvergence("after the failing resource drill");
+    } else if (TwoNodePartitionDrill.appliesTo(cluster, options)) {
+      prepareDrill("two-node partition");
+      new TwoNodePartitionDrill(cluster).run();
     }
   }
 
