@@ -48,6 +48,7 @@ public final class LivenessRun {
   private static final List<Kind> STALLING = List.of(Kind.FAILING_DISK, Kind.BROKEN_PATH);
 
   private static final long RETRY_MS = 5_000;
+  private static final long PEER_WAIT_MS = 65_000;
 
   /** Nearly half of the runs have a device, so a quarter of all runs has a slow one. */
   private static final int SLOW_DEVICE_PERCENT = 55;
@@ -293,7 +294,8 @@ public final class LivenessRun {
   /**
    * Returns the longest acceptable outage, in ms. It is the sum of 60 s for rebooting, startup and
    * agents, 20 times the loss detection time for elections, and twice the watchdog fencing delay,
-   * because a new leader restarts that delay.
+   * because a new leader restarts that delay. With {@code two_node}, it includes {@link
+   * #peerWaitMs}.
    */
   private long maxOutageMs() {
     long deviceMs =
@@ -302,7 +304,17 @@ public final class LivenessRun {
             .max()
             .orElseThrow();
     long watchdogMs = cluster.hasWatchdogs() ? timeout.watchdogWaitMs(deviceMs, false) : 0;
-    return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
+    return 60_000 + 20 * timeout.ms() + 2 * watchdogMs + peerWaitMs();
+  }
+
+  /** Returns how long one of two members may wait for its peer's device before it fences, in ms. */
+  private long peerWaitMs() {
+    boolean waits =
+        fencing == Fencing.DEVICE
+            && cluster.machines().size() == 2
+            && cluster.witness() == null
+            && CibQueries.property(cib, "priority-fencing-delay") == null;
+    return waits ? PEER_WAIT_MS : 0;
   }
 
   private String summary() {
