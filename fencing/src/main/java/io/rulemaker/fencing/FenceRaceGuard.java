@@ -79,28 +79,37 @@ record FenceRaceGuard(DeviceActions actions, DeviceTargets targets, TaskTimer ti
                 // A disk serializes these calls. Without a device, waiting only hides the error.
                 return completedFuture(true);
               }
-              return Futures.filter(devices, device -> isOff(device, request))
-                  .thenApply(off -> coversLevel(off, configured.levels(target)));
+              return Futures.filter(devices, this::reportsPower)
+                  .thenCompose(power -> isOff(power, configured.levels(target), request));
             });
   }
 
-  private CompletableFuture<Boolean> isOff(FenceDevice device, FencingRequest request) {
-    return actions
-        .offers(device, device.actionName("status"))
-        .thenCompose(
-            offered ->
-                offered
-                    ? actions
-                        .perform(device, "status", request.target(), request.timeoutMs())
-                        .thenApply(status -> DeviceActions.power(status) == DeviceActions.Power.OFF)
-                    : completedFuture(false));
+  private CompletableFuture<Boolean> reportsPower(FenceDevice device) {
+    return usesReservations(device.agent()) || device.isHeuristic()
+        ? completedFuture(false)
+        : actions.offers(device, "status");
   }
 
-  /** A host with two power supplies is off only if all devices of a level report that. */
-  private static boolean coversLevel(List<FenceDevice> off, List<FencingLevel> levels) {
-    List<String> ids = off.stream().map(FenceDevice::id).toList();
-    return levels.isEmpty()
-        ? !off.isEmpty()
-        : levels.stream().anyMatch(level -> ids.containsAll(level.devices()));
+  /** A host with two power supplies is off only if all power devices of a level report that. */
+  private CompletableFuture<Boolean> isOff(
+      List<FenceDevice> power, List<FencingLevel> levels, FencingRequest request) {
+    return Futures.filter(power, device -> reportsOff(device, request))
+        .thenApply(
+            off ->
+                levels.isEmpty()
+                    ? !off.isEmpty()
+                    : levels.stream()
+                        .map(
+                            level ->
+                                power.stream()
+                                    .filter(it -> level.devices().contains(it.id()))
+                                    .toList())
+                        .anyMatch(devices -> !devices.isEmpty() && off.containsAll(devices)));
+  }
+
+  private CompletableFuture<Boolean> reportsOff(FenceDevice device, FencingRequest request) {
+    return actions
+        .perform(device, "status", request.target(), request.timeoutMs())
+        .thenApply(status -> DeviceActions.power(status) == DeviceActions.Power.OFF);
   }
 }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -74,6 +75,13 @@ public final class SimulatedFenceDevices {
       @Override
       public boolean isProgram(Path path) {
         return true;
+      }
+
+      @Override
+      public CompletableFuture<Void> sleep(long delayMs) {
+        CompletableFuture<Void> elapsed = new CompletableFuture<>();
+        cluster.time().after(delayMs, () -> process.accept(() -> elapsed.complete(null)));
+        return elapsed;
       }
 
       @Override

@@ -5,11 +5,17 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.simulator.SimulatedDisk;
 import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,31 +60,63 @@ record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
   private boolean hasQuorum(MemberDocument document) {
     return document != null
         && document.cib() != null
-        && voterSets(document.cib()).stream()
-            .anyMatch(voters -> isQuorum(voters, hasTwoNodeOption(document.cib())));
+        && steps(document.cib()).anyMatch(step -> isQuorum(document.cib(), step));
   }
 
   /** Returns whether the voters that count are a quorum of both the old and the new voters. */
   boolean hasJointQuorum(Element cib) {
-    return voterSets(cib).stream().allMatch(voters -> isQuorum(voters, hasTwoNodeOption(cib)));
+    return steps(cib).allMatch(step -> isQuorum(cib, step));
   }
 
   /** Returns whether the voters that count would be a quorum after the removal of a member. */
   boolean hasQuorumWithout(Element cib, String member) {
-    return voterSets(cib).stream()
-        .map(
-            voters ->
-                voters.stream()
-                    .filter(name -> !name.equals(member))
-                    .collect(Collectors.toCollection(TreeSet::new)))
-        .anyMatch(voters -> isQuorum(voters, isTwoNode(cib)));
+    return steps(cib)
+        .anyMatch(
+            step -> {
+              Set<String> voters = new TreeSet<>(voterSets(cib).get(step));
+              voters.remove(member);
+              return isQuorum(voters, isTwoNode(cib), options(cib, step));
+            });
   }
 
   /**
    * Returns whether the voters that count are a quorum of the old voters of a change in progress.
    */
   boolean hasQuorumOfPreviousVoters(Element cib) {
-    return isQuorum(voterSets(cib).get(1), hasTwoNodeOption(cib));
+    return isQuorum(cib, 1);
+  }
+
+  /** Returns the indexes of the {@link #voterSets}. */
+  private IntStream steps(Element cib) {
+    return IntStream.range(0, voterSets(cib).size());
+  }
+
+  private boolean isQuorum(Element cib, int step) {
+    return isQuorum(voterSets(cib).get(step), hasTwoNodeOption(cib), options(cib, step));
+  }
+
+  /** The weights of the voters, and the tie-breaker node, which is null for the first by name. */
+  private record Options(Map<String, Integer> votes, boolean breaksTies, String tieBreaker) {}
+
+  /**
+   * Returns the options for one of the {@link #voterSets}; those of the files if none are stored.
+   */
+  private Options options(Element cib, int step) {
+    String stored = cib.get(step == 0 ? "quorum-options" : "quorum-options-before");
+    if (stored == null) {
+      return new Options(
+          cluster.quorum().votes(),
+          cluster.quorum().autoTieBreaker(),
+          cluster.quorum().tieBreaker());
+    }
+    Map<String, Integer> votes = new HashMap<>();
+    Pattern.compile("([^=,]+):(\\d+)")
+        .matcher(stored)
+        .results()
+        .forEach(each -> votes.put(each.group(1), Integer.valueOf(each.group(2))));
+    Matcher node = Pattern.compile("auto_tie_breaker_node=(\\S+)").matcher(stored);
+    return new Options(
+        votes, stored.contains("auto_tie_breaker=true"), node.find() ? node.group(1) : null);
   }
 
   /** Returns the voters of a CIB and, while they change, the previous ones. */
@@ -114,23 +152,20 @@ record QuorumOracle(VirtualCluster cluster, Predicate<String> counts) {
         : list.contains("two_node") && established <= 2;
   }
 
-  private boolean isQuorum(Set<String> voters, boolean twoNode) {
-    int expected = voters.stream().mapToInt(this::votes).sum();
-    int present = voters.stream().filter(counts).mapToInt(this::votes).sum();
+  private boolean isQuorum(Set<String> voters, boolean twoNode, Options options) {
+    ToIntFunction<String> votes = voter -> options.votes().getOrDefault(voter, 1);
+    int expected = voters.stream().mapToInt(votes).sum();
+    int present = voters.stream().filter(counts).mapToInt(votes).sum();
     List<String> nodes = voters.stream().filter(name -> !name.startsWith(WITNESS)).toList();
     if (twoNode && isPair(voters)) {
       return present > 0;
     }
-    if (2 * present == expected && cluster.quorum().autoTieBreaker() && !nodes.isEmpty()) {
-      String configured = cluster.quorum().tieBreaker();
+    if (2 * present == expected && options.breaksTies() && !nodes.isEmpty()) {
+      String configured = options.tieBreaker();
       return counts.test(
           configured != null && nodes.contains(configured) ? configured : nodes.get(0));
     }
     return 2 * present > expected;
-  }
-
-  private int votes(String voter) {
-    return cluster.quorum().votes().getOrDefault(voter, 1);
   }
 
   /** Parses an attribute that lists voters, in name order. Defaults to all members if null. */

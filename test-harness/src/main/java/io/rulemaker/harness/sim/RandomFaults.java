@@ -1,5 +1,6 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.simulator.RandomChoices;
@@ -9,6 +10,7 @@ import io.rulemaker.simulator.SimulatedService;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -106,6 +108,30 @@ final class RandomFaults {
       if (random.percent(50)) {
         later((atMs + random.skewedLow(0, 30_000)) % withinMs, operator::issueRandomCommand);
       }
+    }
+  }
+
+  /**
+   * Schedules changes of the tie breaker within {@code withinMs}. Each moves the quorum of a half.
+   */
+  void planQuorumChanges(long withinMs, RandomChoices changes) {
+    for (int left = changes.percent(20) ? changes.between(1, 4) : 0; left > 0; left--) {
+      later(
+          changes.between(0, (int) withinMs - 1),
+          () -> {
+            String node = changes.percent(80) ? changes.pick(cluster.machines()).name() : "";
+            SimulatedMachine asked = changes.pick(cluster.machines());
+            if (asked.serves()) {
+              record("tie breaker '" + node + "'");
+              Map<String, String> settings =
+                  Map.of(
+                      "auto_tie_breaker",
+                      Boolean.toString(!node.isEmpty()),
+                      "auto_tie_breaker_node",
+                      node);
+              asked.service().ask(new Command.ChangeQuorum(settings), reply -> {});
+            }
+          });
     }
   }
 

@@ -235,6 +235,7 @@ public final class SimulationRun {
     // With many faults, the cluster often lacks quorum and rejects the operator's commands.
     boolean calm = random.percent(35);
     randomFaults.plan(calm ? 1 : random.between(2, 12), phaseMs);
+    randomFaults.planQuorumChanges(phaseMs, options.random("quorum changes"));
     if (options.fenceLatency().isSlow()) {
       randomFaults.planCrashes(phaseMs, options.random("crashes"));
     }

@@ -55,6 +55,7 @@ class OperatorCoverageTest {
           entry(
               "MemberChanges.stopCluster",
               "It polls in real time. SimulatedOperator sends StopCluster."),
+          entry("QuorumSettings.change", "It polls in real time. RandomFaults sends ChangeQuorum."),
           entry("MemberChanges.setAddresses", "Simulated members have no addresses."),
           entry("WatchdogChanges.enable", QUERIES_DEVICES),
           entry("WatchdogChanges.disable", QUERIES_DEVICES),
