@@ -88,6 +88,7 @@ class RebootDuringFencingTest {
     cluster.machine("c").start();
     cluster.run(5_000);
     assertFalse(NodeState.of(cluster.machine("a").state().cib(), "c").hasJoined());
+    assertTrue(cluster.machine("b").state().notes().toString().contains("'c' has restarted"));
 
     cluster.machine("b").powerOff();
     cluster.run(5_000);

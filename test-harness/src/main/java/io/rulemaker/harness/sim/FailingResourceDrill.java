@@ -4,8 +4,10 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.AgentFault;
 import io.rulemaker.simulator.FenceCall;
@@ -80,8 +82,9 @@ final class FailingResourceDrill implements Watcher {
   void run(Runnable awaitConvergence) {
     cluster.watch(this);
     add(BYSTANDER, other);
-    add(NEIGHBOR, target);
     awaitRunning(BYSTANDER, "after it was added");
+    awaitConvergence.run();
+    add(NEIGHBOR, target);
     awaitRunning(NEIGHBOR, "after it was added");
     for (int losses = random.percent(50) ? FENCING_LIMIT : 0; losses > 0; losses--) {
       awaitConvergence.run();
@@ -191,6 +194,18 @@ final class FailingResourceDrill implements Watcher {
   @Override
   public void deviceConfirmed(FenceCall call) {
     if (call.target().equals(target.name())) {
+      fencings++;
+    }
+  }
+
+  /** A watchdog can complete a fencing after the device has timed out. */
+  @Override
+  public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.LocalEvent local
+        && local.event() instanceof Event.FencingFinished end
+        && end.confirmsTargetDown()
+        && end.result().byWatchdog()
+        && end.request().target().equals(target.name())) {
       fencings++;
     }
   }

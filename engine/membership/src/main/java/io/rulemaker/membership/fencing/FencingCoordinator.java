@@ -400,6 +400,17 @@ public final class FencingCoordinator {
         || (!follows && unanswered.excludes(node, instance, self.nowMs()));
   }
 
+  /** Returns whether a rebooted node has asked to join, and a device may still act on it. */
+  public boolean isKeptOut(String node) {
+    return unanswered.isWaiting(node, self.nowMs())
+        || running.stream()
+            .anyMatch(
+                each ->
+                    each.target().equals(node)
+                        && each.isUnderWay()
+                        && each.returnedInstance != null);
+  }
+
   /** Records that a service instance has accepted this leader. No further device is called. */
   public void recordJoinRequest(String node, String instance) {
     unanswered.recordJoinRequest(node, instance);

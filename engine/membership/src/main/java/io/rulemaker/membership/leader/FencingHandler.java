@@ -23,8 +23,11 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,9 @@ final class FencingHandler {
   private final Partition partition;
   private final NodeRegistry registry;
   private final LeaderController control;
+
+  /** The nodes that are reported as waiting for a fence device. */
+  private final Set<String> keptOut = new HashSet<>();
 
   FencingHandler(
       LeaderContext leader, ActionDispatcher dispatcher, ControlLoop loop, Partition partition) {
@@ -166,6 +172,28 @@ final class FencingHandler {
 
   private MembershipChanged membership(List<String> joined) {
     return new MembershipChanged(self.name(), joined, List.of(), List.of(), term.quorate());
+  }
+
+  /** Reports the rebooted nodes that are kept out, and ends the wait for those that do not join. */
+  void runPeriodicTasks() {
+    keptOut.removeIf(node -> !isKeptOut(node));
+    List<String> waiting =
+        Stream.concat(view.others().stream(), view.executors().stream())
+            .filter(node -> !keptOut.contains(node) && isKeptOut(node))
+            .toList();
+    for (String node : waiting) {
+      keptOut.add(node);
+      control.note(
+          "'" + node + "' has restarted, and joins when its fence device can no longer act on it",
+          () -> isKeptOut(node));
+    }
+    if (!waiting.isEmpty() || fencings.hasFailureDue()) {
+      loop.submit(List.of());
+    }
+  }
+
+  private boolean isKeptOut(String node) {
+    return !term.followers().has(node) && fencings.isKeptOut(node);
   }
 
   void fence(Command.FenceNow request, Consumer<Reply> client) {

@@ -214,9 +214,7 @@ public record Leadership(
   private void runPeriodicTasks() {
     context.precedence().update();
     broadcastHeartbeat();
-    if (fencings().hasFailureDue()) {
-      loop.submit(List.of());
-    }
+    commands.fencing().runPeriodicTasks();
     dispatcher.recallLost();
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();
