@@ -103,7 +103,8 @@ class LabTest {
   @Test
   void fenceAgentControlsPowerOfAnotherHost() throws LabException {
     assertTrue(lab.run("a", "fence_lab", "-o", "metadata").contains("<action name=\"off\"/>"));
-    assertEquals("a,a\nb,b\n", lab.run("a", "fence_lab", "-o", "list"));
+    assertEquals("4711000,a\n4711001,b\n", lab.run("a", "fence_lab", "-o", "list"));
+    assertEquals("Status: ON\n", lab.run("a", "fence_lab", "-o", "status", "-n", "4711001"));
     lab.run("a", "sh", "-c", "printf 'action=off\\nplug=b\\n' | fence_lab");
     assertFalse(lab.isOn("b"));
     assertEquals(2, lab.attempt("a", "fence_lab", "-o", "status", "-n", "b").exitCode());
