@@ -225,7 +225,7 @@ class FenceCallsLabTest {
     cluster = WebCluster.start(plan, stack, 26);
     Lab lab = cluster.lab();
     for (String host : HOSTS) {
-      for (String agent : List.of("power", "onoff", "fabric", "local")) {
+      for (String agent : List.of("power", "onoff", "fabric", "local", "cloud", "bare")) {
         lab.write(host, "/usr/sbin/fence_" + agent, "755", resource("fence_recorder"));
       }
       lab.write(host, "/usr/local/bin/sg_persist", "755", resource("sg_persist"));
@@ -234,7 +234,6 @@ class FenceCallsLabTest {
           host, "/usr/lib/stonith/plugins/external/recorder", "755", resource("glue_recorder"));
       if (stack instanceof RulemakerStack) {
         String script = Files.readString(Path.of("../cli/compat/src/main/scripts/crm_node"));
-        lab.write(host, "/usr/sbin/corosync-cmapctl", "755", script);
         lab.write(host, "/usr/sbin/attrd_updater", "755", script);
       }
     }
