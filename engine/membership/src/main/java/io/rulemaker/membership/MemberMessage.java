@@ -125,7 +125,8 @@ public sealed interface MemberMessage extends Message {
    * @param reports its unacknowledged reports, oldest first
    * @param pendingActions the keys of the actions pending on it
    * @param holds the resources that may be active on it, after all of its reports
-   * @param file the members and the quorum settings in its own file
+   * @param file the members and the quorum settings in its own file; null until it is upgraded from
+   *     0.4
    */
   record FetchResponse(
       long number,

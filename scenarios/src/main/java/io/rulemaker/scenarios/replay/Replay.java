@@ -4,7 +4,10 @@ import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.QuorumOptions;
+import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -29,6 +32,7 @@ import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.CibQueries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,6 +69,7 @@ public final class Replay {
     this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
     ConfiguredPolicies.removeReplaced(cib.child("configuration"), policies.sources());
     this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
+    replaceStoredMembers();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
     this.connectivity = new SimulatedConnectivity(cluster.virtual());
@@ -144,6 +149,23 @@ public final class Replay {
             : new Scenario.Quorum(two, /* waitForAll= */ false, /* autoTieBreaker= */ false, null);
     return new QuorumCounter.Settings(
         nodes, rule.twoNode(), rule.waitForAll(), rule.autoTieBreaker(), rule.tieBreaker());
+  }
+
+  /**
+   * A saved CIB has members and quorum settings, but its nodes and the scenario take precedence.
+   */
+  private void replaceStoredMembers() {
+    QuorumCounter.Settings wanted = quorum();
+    Set<String> nodes = wanted.members();
+    Members stored = Members.of(cib).orElse(null);
+    if (stored == null || (scenario.quorum() == null && stored.names().equals(nodes))) {
+      return;
+    }
+    boolean specified = scenario.quorum() != null;
+    QuorumOptions options =
+        specified ? wanted.options() : Voters.of(cib, nodes).options().limitedTo(nodes);
+    Members.first(nodes, Map.of(), specified ? wanted.twoNode() : stored.twoNode()).writeTo(cib);
+    Voters.of(nodes, options).writeTo(cib);
   }
 
   private ActualState actualState() {

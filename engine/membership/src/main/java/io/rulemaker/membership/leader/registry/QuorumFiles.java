@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +60,13 @@ public final class QuorumFiles {
     return term.followers().names().stream().map(files::get).filter(Objects::nonNull).toList();
   }
 
-  /** Returns the options to commit in place of the provisional ones. */
-  public QuorumOptions agreedOptions() {
-    return QuorumOptions.agreedBy(connected().stream().map(this::optionsOf).toList());
+  /**
+   * Returns the options to commit in place of the provisional ones; empty while a file is unknown.
+   */
+  public Optional<QuorumOptions> agreedOptions() {
+    return files.keySet().containsAll(term.followers().names())
+        ? Optional.of(QuorumOptions.agreedBy(connected().stream().map(this::optionsOf).toList()))
+        : Optional.empty();
   }
 
   /** Returns the value of {@code two_node} to commit with the first member list. */

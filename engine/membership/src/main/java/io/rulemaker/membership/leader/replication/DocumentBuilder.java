@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.IntegrationCredentials;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.ConfigurationVersion;
@@ -173,10 +174,10 @@ record DocumentBuilder(
    */
   private void writeMembers(ConfigurationChange change, Element active) {
     Voters voters = change.voters == null ? quorum.votersOf(active) : change.voters;
-    if (voters.options().provisional()
-        && voters.before() == null
-        && files.agreedOptions().countsMajority()) {
-      voters = Voters.of(voters.members(), files.agreedOptions());
+    if (voters.options().provisional() && voters.before() == null) {
+      QuorumOptions adopted =
+          files.agreedOptions().filter(QuorumOptions::countsMajority).orElse(voters.options());
+      voters = Voters.of(voters.members(), adopted);
     }
     Members members =
         Members.of(active)

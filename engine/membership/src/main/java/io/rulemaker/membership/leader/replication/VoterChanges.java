@@ -93,8 +93,11 @@ public final class VoterChanges {
       return voters.settled();
     }
     if (voters.options().provisional()) {
-      Voters adopted = voters.beginChangeTo(voters.members(), files.agreedOptions());
-      return replication.canCommit(adopted) ? adopted : null;
+      return files
+          .agreedOptions()
+          .map(options -> voters.beginChangeTo(voters.members(), options))
+          .filter(replication::canCommit)
+          .orElse(null);
     }
     Set<String> wanted =
         new TreeSet<>(
