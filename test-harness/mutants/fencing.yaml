@@ -180,3 +180,19 @@
     - class: io.rulemaker.membership.NodeRecord
       find: '(left && watchdog != null)'
       replace: 'false'
+
+- name: rebooted-target-joins
+  safeguard: A rebooted node is not admitted while a device may act on it.
+  section: fencing
+  edits:
+    - class: io.rulemaker.membership.leader.JoinEvaluation
+      find: '!(term.quorate()'
+      replace: '!(false'
+
+- name: unanswered-call-forgotten
+  safeguard: A rebooted node stays out after a call of its device has timed out.
+  section: fencing
+  edits:
+    - class: io.rulemaker.membership.fencing.FencingCoordinator
+      find: 'if (event.result().unanswered())'
+      replace: 'if (false)'

@@ -177,3 +177,12 @@
     - class: io.rulemaker.membership.leader.replication.Replication
       find: 'public void changeVoters(Voters voters) { if (!committed.isWrittenIn(term))'
       replace: 'public void changeVoters(Voters voters) { if (false)'
+
+- name: file-alone-gives-quorum
+  safeguard: Until the quorum settings are committed, a quorum is also a majority.
+  section: membership-changes
+  test: io.rulemaker.membership.QuorumSettingsTest#fileAloneGivesNoQuorumBeforeFirstCommit
+  edits:
+    - class: io.rulemaker.controller.QuorumCounter
+      find: 'settings.provisional()'
+      replace: 'false'

@@ -62,3 +62,12 @@
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
       find: 'byAll && mayWrite()'
       replace: '!storedBy.isEmpty() && mayWrite()'
+
+- name: no-second-turn
+  safeguard: A leader whose follower may hold another preferred survivor waits two turns.
+  section: two-members
+  test: io.rulemaker.membership.FenceRaceTest#oneMemberSurvivesAtEveryMomentOfAMove
+  edits:
+    - class: io.rulemaker.membership.core.PreferredSurvivor
+      find: '!agreed ? 2'
+      replace: 'false ? 2'

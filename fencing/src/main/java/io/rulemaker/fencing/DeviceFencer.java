@@ -90,13 +90,13 @@ public final class DeviceFencer {
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
-    return race.awaitTurn(configured, request, rejoined)
-        .thenCompose(
-            due ->
-                due
-                    ? tryUntilSuccess(configured, List.of(), request)
-                        .thenCompose(result -> fallBackToWatchdog(request, result, rejoined))
-                    : completedFuture(FenceRaceGuard.CANCELED));
+    return race.whenDue(
+        configured,
+        request,
+        rejoined,
+        () ->
+            tryUntilSuccess(configured, List.of(), request)
+                .thenCompose(result -> fallBackToWatchdog(request, result, rejoined)));
   }
 
   /**

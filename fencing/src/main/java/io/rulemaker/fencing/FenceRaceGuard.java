@@ -7,10 +7,15 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.fencing.DeviceActions.Power;
 import io.rulemaker.scheduler.fence.FencingLevel;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -18,32 +23,71 @@ import java.util.stream.Stream;
  * Keeps two members from powering each other off. A request takes effect even if its sender is
  * fenced in the meantime, so the member without precedence waits for the whole of the other's.
  */
-record FenceRaceGuard(DeviceActions actions, DeviceTargets targets, TaskTimer timers) {
-  static final FencingResult CANCELED =
+final class FenceRaceGuard {
+  private static final FencingResult CANCELED =
       new FencingResult(
           Outcome.CANCELED, "it was no longer needed, and no device was called", null);
 
-  /**
-   * Completes with true when this node may call its devices, and with false if that is canceled.
-   */
-  CompletableFuture<Boolean> awaitTurn(
-      FencingConfiguration configured, FencingRequest request, CompletionStage<?> canceled) {
+  private final DeviceActions actions;
+  private final DeviceTargets targets;
+  private final TaskTimer timers;
+
+  /** The nodes whose devices did not answer the last query. */
+  private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
+
+  FenceRaceGuard(DeviceActions actions, DeviceTargets targets, TaskTimer timers) {
+    this.actions = actions;
+    this.targets = targets;
+    this.timers = timers;
+  }
+
+  /** Starts a fencing when it is this node's turn, unless it has been canceled by then. */
+  CompletableFuture<FencingResult> whenDue(
+      FencingConfiguration configured,
+      FencingRequest request,
+      CompletionStage<?> canceled,
+      Supplier<CompletableFuture<FencingResult>> fencing) {
     FencingRequest.Precedence precedence = request.precedence();
     if (precedence == null || hasConfiguredDelay(configured, request.target())) {
-      return completedFuture(true);
+      return fencing.get();
     }
-    CompletableFuture<Boolean> turn = new CompletableFuture<>();
-    timers.after(precedence.waitMs(peerTimeoutMs(configured, request)), () -> turn.complete(true));
-    var unused = canceled.thenRun(() -> turn.complete(false));
-    unused =
-        isHarmless(configured, request)
-            .thenAccept(
-                harmless -> {
-                  if (harmless) {
-                    turn.complete(true);
-                  }
-                });
-    return turn;
+    long waitMs = precedence.waitMs(peerTimeoutMs(configured, request));
+    List<FencingLevel> levels = configured.levels(request.target());
+    return Futures.filter(
+            configured.devices(), device -> targets.mayReach(device, request.target()))
+        .thenCompose(devices -> awaitTurn(devices, levels, request, waitMs))
+        .applyToEither(canceled.thenApply(any -> Optional.of(CANCELED)), refusal -> refusal)
+        .thenCompose(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(fencing));
+  }
+
+  /** Completes when the devices may be called, or with a failure if none of them answers. */
+  private CompletableFuture<Optional<FencingResult>> awaitTurn(
+      List<FenceDevice> devices, List<FencingLevel> levels, FencingRequest request, long waitMs) {
+    if (devices.stream().allMatch(device -> usesReservations(device.agent()))) {
+      // A disk serializes these calls. Without a device, waiting only hides the error.
+      return completedFuture(Optional.empty());
+    }
+    return Futures.filter(devices, this::reportsPower)
+        .thenCompose(power -> Futures.inSequence(power, device -> query(device, request)))
+        .thenCompose(
+            answers -> {
+              if (answers.size() == devices.size()
+                  && answers.stream().allMatch(it -> it.power() == Power.UNKNOWN)) {
+                // A call could reach the device at the same moment as the retry of the peer.
+                unreachable.add(request.target());
+                Answer first = answers.get(0);
+                return completedFuture(
+                    Optional.of(
+                        new FencingResult(
+                            Outcome.FAILED, first.status().reason(), first.device().id())));
+              }
+              long retryMs = unreachable.remove(request.target()) ? FencingRequest.MAX_RETRY_MS : 0;
+              CompletableFuture<Optional<FencingResult>> due = new CompletableFuture<>();
+              timers.after(
+                  isOff(answers, levels) ? 0 : retryMs + waitMs,
+                  () -> due.complete(Optional.empty()));
+              return due;
+            });
   }
 
   private static Stream<FenceDevice> allDevices(FencingConfiguration configured) {
@@ -68,48 +112,36 @@ record FenceRaceGuard(DeviceActions actions, DeviceTargets targets, TaskTimer ti
     return inLevels.isEmpty() ? timeoutsMs.max().orElse(0) : timeoutsMs.sum();
   }
 
-  /** Returns whether the peer cannot fence this node once this node has begun to fence the peer. */
-  private CompletableFuture<Boolean> isHarmless(
-      FencingConfiguration configured, FencingRequest request) {
-    String target = request.target();
-    return Futures.filter(configured.devices(), device -> targets.mayReach(device, target))
-        .thenCompose(
-            devices -> {
-              if (devices.stream().allMatch(each -> usesReservations(each.agent()))) {
-                // A disk serializes these calls. Without a device, waiting only hides the error.
-                return completedFuture(true);
-              }
-              return Futures.filter(devices, this::reportsPower)
-                  .thenCompose(power -> isOff(power, configured.levels(target), request));
-            });
-  }
-
   private CompletableFuture<Boolean> reportsPower(FenceDevice device) {
     return usesReservations(device.agent()) || device.isHeuristic()
         ? completedFuture(false)
         : actions.offers(device, "status");
   }
 
-  /** A host with two power supplies is off only if all power devices of a level report that. */
-  private CompletableFuture<Boolean> isOff(
-      List<FenceDevice> power, List<FencingLevel> levels, FencingRequest request) {
-    return Futures.filter(power, device -> reportsOff(device, request))
-        .thenApply(
-            off ->
-                levels.isEmpty()
-                    ? !off.isEmpty()
-                    : levels.stream()
-                        .map(
-                            level ->
-                                power.stream()
-                                    .filter(it -> level.devices().contains(it.id()))
-                                    .toList())
-                        .anyMatch(devices -> !devices.isEmpty() && off.containsAll(devices)));
+  private record Answer(FenceDevice device, DeviceActions.Result status) {
+    Power power() {
+      return DeviceActions.power(status);
+    }
   }
 
-  private CompletableFuture<Boolean> reportsOff(FenceDevice device, FencingRequest request) {
+  private CompletableFuture<Answer> query(FenceDevice device, FencingRequest request) {
     return actions
         .perform(device, "status", request.target(), request.timeoutMs())
-        .thenApply(status -> DeviceActions.power(status) == DeviceActions.Power.OFF);
+        .thenApply(status -> new Answer(device, status));
+  }
+
+  /** A host with two power supplies is off only if all power devices of a level report that. */
+  private static boolean isOff(List<Answer> answers, List<FencingLevel> levels) {
+    Stream<List<Answer>> alternatives =
+        levels.isEmpty()
+            ? answers.stream().map(List::of)
+            : levels.stream()
+                .map(
+                    level ->
+                        answers.stream()
+                            .filter(it -> level.devices().contains(it.device().id()))
+                            .toList());
+    return alternatives.anyMatch(
+        all -> !all.isEmpty() && all.stream().allMatch(it -> it.power() == Power.OFF));
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Options;
@@ -12,7 +13,6 @@ import io.rulemaker.scheduler.transition.ConcurrencyLimits;
 record Settings(Options options) {
   private static final long DEFAULT_RECHECK_INTERVAL_MS = 15 * 60_000L;
   private static final int MAX_FENCING_ATTEMPTS = 10;
-  private static final long MAX_FENCING_RETRY_MS = 60_000;
 
   boolean startFailureIsFatal() {
     return options.startFailureIsFatal;
@@ -60,8 +60,8 @@ record Settings(Options options) {
     int attempts =
         Score.parse(options.texts.get("stonith-max-attempts")).orElse(MAX_FENCING_ATTEMPTS);
     return failures >= attempts
-        ? MAX_FENCING_RETRY_MS
-        : Math.min(MAX_FENCING_RETRY_MS, 1_000L << Math.min(failures, Short.SIZE));
+        ? FencingRequest.MAX_RETRY_MS
+        : Math.min(FencingRequest.MAX_RETRY_MS, 1_000L << Math.min(failures, Short.SIZE));
   }
 
   ConcurrencyLimits limits() {

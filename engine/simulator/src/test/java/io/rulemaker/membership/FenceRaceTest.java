@@ -50,9 +50,12 @@ class FenceRaceTest {
   }
 
   /** The two may disagree about who has more to lose. */
-  @ParameterizedTest
-  @ValueSource(strings = {"a", "b"})
-  void oneMemberSurvivesAtEveryMomentOfAMove(String home) {
+  @Test
+  void oneMemberSurvivesAtEveryMomentOfAMove() {
+    List.of("a", "b").forEach(FenceRaceTest::partitionDuringMoves);
+  }
+
+  private static void partitionDuringMoves(String home) {
     for (long delayMs = 0; delayMs < 800; delayMs += 50) {
       ScriptedCluster cluster = start(home, 5_000);
       cluster

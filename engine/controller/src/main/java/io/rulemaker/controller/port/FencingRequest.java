@@ -38,6 +38,9 @@ public record FencingRequest(
     }
   }
 
+  /** The longest interval between the attempts to fence a node, in ms. */
+  public static final long MAX_RETRY_MS = 60_000;
+
   public FencingRequest {
     Require.name(target, "target");
     Require.name(action, "action");
