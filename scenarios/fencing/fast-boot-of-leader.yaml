@@ -5,7 +5,7 @@ cluster: |
   primitive power stonith:fence_virsh params pcmk_host_list="n1 n2"
   primitive db ocf:heartbeat:Dummy op monitor interval=10s
   location home db 100: n1
-timing: {fencing: 50s, reboot: 5s}
+timing: {fencing: 50s, reboot: 20s}
 steps:
   - node-lost: n1
     during: {action: fence n1, node-joined: n1}

@@ -45,6 +45,7 @@ public final class FencingCoordinator {
   private final FencingHistory history;
   private final Quarantine quarantine = new Quarantine();
   private final UnansweredCalls unanswered = new UnansweredCalls();
+  private final RebootedTargets rebooted;
 
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
@@ -58,6 +59,7 @@ public final class FencingCoordinator {
     this.counter = member.quorum().counter();
     this.localActions = member.localActions();
     this.history = new FencingHistory(self, disk, before);
+    this.rebooted = new RebootedTargets(member, running, unanswered, this::isQuarantined);
   }
 
   /**
@@ -385,46 +387,8 @@ public final class FencingCoordinator {
     return quarantine.excludes(node, watchdogWaits(), self.nowMs());
   }
 
-  /**
-   * Returns whether a rebooted node must not join yet. A device that is still acting on it would
-   * take it down again, and that loss would look like a new failure.
-   *
-   * @param follows whether an earlier instance is still a follower, and would be fenced if its
-   *     successor stayed out for a call that no pending fencing accounts for
-   */
-  public boolean isDeviceActing(String node, String instance, boolean follows) {
-    return running.stream()
-            .anyMatch(
-                each ->
-                    each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
-        || (!follows && unanswered.excludes(node, instance, self.nowMs()));
-  }
-
-  /** Returns whether a rebooted node has asked to join, and a device may still act on it. */
-  public boolean isKeptOut(String node) {
-    return unanswered.isWaiting(node, self.nowMs())
-        || running.stream()
-            .anyMatch(
-                each ->
-                    each.target().equals(node)
-                        && each.isUnderWay()
-                        && each.returnedInstance != null);
-  }
-
-  /** Records that a service instance has accepted this leader. No further device is called. */
-  public void recordJoinRequest(String node, String instance) {
-    unanswered.recordJoinRequest(node, instance);
-    for (PendingFencing fencing : running) {
-      if (fencing.precedes(node, instance) && fencing.callsDevices()) {
-        fencing.returnedInstance = instance;
-        fencing.noRetry = true;
-        if (fencing.waitsForWatchdog()
-            ? !isQuarantined(node)
-            : fencing.request().precedence() != null) {
-          out.add(new MemberOutput.CancelFencingWait(node));
-        }
-      }
-    }
+  public RebootedTargets rebootedTargets() {
+    return rebooted;
   }
 
   /**

@@ -108,8 +108,8 @@ final class ExecutorAdmission {
       return;
     }
     if (!term.followers().has(node, instance)) {
-      fencings.recordJoinRequest(node, instance);
-      if (fencings.isDeviceActing(node, instance, term.followers().has(node))) {
+      fencings.rebootedTargets().recordJoinRequest(node, instance);
+      if (fencings.rebootedTargets().isDeviceActing(node, instance, term.followers().has(node))) {
         return;
       }
       term.followers().addExecutor(node, instance);

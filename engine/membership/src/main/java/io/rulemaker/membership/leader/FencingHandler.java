@@ -193,7 +193,7 @@ final class FencingHandler {
   }
 
   private boolean isKeptOut(String node) {
-    return !term.followers().has(node) && fencings.isKeptOut(node);
+    return !term.followers().has(node) && fencings.rebootedTargets().isKeptOut(node);
   }
 
   void fence(Command.FenceNow request, Consumer<Reply> client) {

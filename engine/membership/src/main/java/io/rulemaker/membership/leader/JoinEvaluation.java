@@ -48,13 +48,15 @@ record JoinEvaluation(
         && !term.followers().has(node, vote.instance())
         && (term.followers().has(node) || !fencings.isQuarantined(node))
         && !(term.quorate()
-            && fencings.isDeviceActing(node, vote.instance(), term.followers().has(node)));
+            && fencings
+                .rebootedTargets()
+                .isDeviceActing(node, vote.instance(), term.followers().has(node)));
   }
 
   /** Records a vote for this leader, whether or not the voter is admissible. */
   void recordVote(String node, VoteResponse vote) {
     if (vote.term() == term.number()) {
-      fencings.recordJoinRequest(node, vote.instance());
+      fencings.rebootedTargets().recordJoinRequest(node, vote.instance());
     }
   }
 
