@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param next the index for the next new node
  */
 public record NodeIndexes(@Nullable String cluster, Map<String, Integer> byName, int next) {
-  private static final String ATTRIBUTE = "node-indexes";
+  /** The attribute of the CIB root that stores the value. */
+  public static final String ATTRIBUTE = "node-indexes";
+
   private static final Pattern CLUSTER = Pattern.compile("(?:^| )cluster=(\\S*)");
   private static final Pattern NEXT = Pattern.compile("(?:^| )next=(\\d{1,9})");
   private static final Pattern NODE = Pattern.compile("([^#\\s]+)#(\\d{1,9})");

@@ -9,6 +9,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -113,6 +114,7 @@ public final class Pseudonyms {
       return !name.matches("id|granted|standby|last-granted");
     }
     return name.matches("description|update-(reason|subject|user|origin|client)")
+        || name.equals(NodeIndexes.ATTRIBUTE) // It contains the cluster name.
         || (name.equals("exit-reason") && !inputs.includeExitReasons());
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.node.request;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.status.StatusDocument;
@@ -197,7 +198,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
 
   /** Removes the root attributes that describe hidden elements. ACLs cannot select attributes. */
   private static void removeHiddenFromRoot(Element part) {
-    part.set("update-reason", null).set("update-subject", null);
+    part.set("update-reason", null).set("update-subject", null).set(NodeIndexes.ATTRIBUTE, null);
     List<Element> resources =
         part.child("configuration").child("resources").descendants("primitive");
     Set<Holder> holders = Holder.read(part, Holder.REPORTED);

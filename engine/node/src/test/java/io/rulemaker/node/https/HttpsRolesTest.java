@@ -262,6 +262,7 @@ class HttpsRolesTest extends HttpsTest {
         Holder.REPORTED,
         List.of(Holder.connected("n1", "payroll"), Holder.connected("n1", "db")));
     cluster.cib.set("update-reason", "Stopped payroll").set("update-subject", "Stopped payroll");
+    cluster.cib.set("node-indexes", "cluster=payroll next=0");
 
     assertTrue(get("/metrics").body().contains("rulemaker_possible_holder{"));
     for (String body :
@@ -273,6 +274,7 @@ class HttpsRolesTest extends HttpsTest {
     assertEquals(403, get("/api/v1/resilience").statusCode());
     String state = post("/ask", operator, "{\"schema\":1,\"body\":{\"is\":\"Query\"}}").body();
     assertTrue(state.contains("apache") && !state.contains("Stopped payroll"), state);
+    assertFalse(state.contains("cluster=payroll"), state);
   }
 
   /** Returns the name and the data of the first event that follows the viewer's identity. */
