@@ -1,11 +1,10 @@
 package io.rulemaker.controller;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.rulemaker.cib.value.PercentEncoding.decode;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
+import io.rulemaker.cib.value.PercentEncoding;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -109,10 +108,6 @@ public record NodeIndexes(@Nullable String cluster, Map<String, Integer> byName,
   }
 
   private static String encode(String name) {
-    return URLEncoder.encode(name, UTF_8);
-  }
-
-  private static String decode(String word) {
-    return URLDecoder.decode(word, UTF_8);
+    return PercentEncoding.encode(name, "# ");
   }
 }
