@@ -11,6 +11,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.OperationHistory;
+import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Comparator;
 import java.util.List;
@@ -147,6 +148,11 @@ final class ActionStarter {
         controller.watchdogMs(controller.watchdogPromise(action.node()).orElse(null), false);
     FencingRequest request =
         ActionRequestFactory.fencing(action, controller.fencingTimeoutMs(), watchdogMs);
+    if (!request.unfences()) {
+      controller
+          .history()
+          .fencingBegan(action.node(), action.meta().containsKey(FencingLimit.DEMANDED));
+    }
     step.add(new FenceNode(controller.key(transition, action.id(), 0), term, request));
     expectResponse(action, request.timeoutMs(), step);
   }

@@ -125,6 +125,9 @@ record EventHandler(
 
   /** Adds a node. Returns false if it was already up under the previous leader. */
   private boolean join(String node, @Nullable NodeState retained, Step step) {
+    if (retained == null) {
+      history.countBegunFencing(node);
+    }
     if (retained == null && history.isPresent(node)) {
       history.nodeLost(node); // The node restarted before a leader noticed its absence.
     }

@@ -11,7 +11,6 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.HashMap;
@@ -284,9 +283,7 @@ final class ResultProcessor {
     }
     abandon(action.node());
     controller.history().nodeFenced(action.node());
-    if (action.meta().containsKey(FencingLimit.DEMANDED)) {
-      controller.history().fencedByPolicy(action.node());
-    }
+
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
   }

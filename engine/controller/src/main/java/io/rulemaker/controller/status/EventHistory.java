@@ -132,6 +132,14 @@ final class EventHistory {
     return latest;
   }
 
+  /** Returns the latest entry of a type for each subject, oldest first. */
+  List<RecordedEvent> latestOfEachSubject(Type type) {
+    return subjects(type).values().stream()
+        .map(Deque::getLast)
+        .sorted(Comparator.comparingLong(RecordedEvent::timeMs))
+        .toList();
+  }
+
   private Map<String, Deque<RecordedEvent>> subjects(Type type) {
     return subjects.computeIfAbsent(type, each -> new HashMap<>());
   }

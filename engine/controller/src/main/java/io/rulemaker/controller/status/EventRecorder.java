@@ -107,18 +107,37 @@ public final class EventRecorder {
     if (NodeState.of(cib, node).hasJoined() || isPresent(node)) {
       nodeLost(node);
     }
+    fencingBegan(node, false);
+    countBegunFencing(node);
     add(Type.NODE_FENCED, node, "", "", false);
+  }
+
+  /**
+   * Records the causes of a fencing that may take a node down.
+   *
+   * @param demanded whether a custom rule has demanded it
+   */
+  public void fencingBegan(String node, boolean demanded) {
     for (OperationHistory operations : NodeState.of(cib, node).histories()) {
       operations.entries().stream()
           .filter(entry -> entry.isLastFailureOf(operations.resource()) && !entry.isActiveProbe())
           .map(failure -> RecordedEvent.cause(failure.xml()))
-          .forEach(cause -> add(Type.FENCING_CAUSE, node, operations.resource(), cause, false));
+          .forEach(cause -> add(Type.FENCING_BEGUN, node, operations.resource(), cause, false));
+    }
+    if (demanded) {
+      add(Type.FENCING_BEGUN, node, "", RecordedEvent.POLICY, false);
     }
   }
 
-  /** Records that a custom rule has demanded the last fencing of a node. */
-  public void fencedByPolicy(String node) {
-    add(Type.FENCING_CAUSE, node, "", RecordedEvent.POLICY, false);
+  /**
+   * Counts the fencing that has begun since a node joined, now that it is down or has restarted.
+   */
+  public void countBegunFencing(String node) {
+    RecordedEvent counted = history.latest(node, Type.NODE_JOINED, Type.NODE_FENCED);
+    history.latestOfEachSubject(Type.FENCING_BEGUN).stream()
+        .filter(begun -> begun.node().equals(node))
+        .filter(begun -> counted == null || begun.timeMs() > counted.timeMs())
+        .forEach(begun -> add(Type.FENCING_CAUSE, node, begun.resource(), begun.detail(), false));
   }
 
   private @Nullable Type membership(String node) {

@@ -69,7 +69,7 @@ final class EventFacts {
       case STOP -> new ResourceStopped(name, node, at, implied);
       case PROMOTION -> new ResourcePromoted(name, node, at, implied);
       case MOVE -> new ResourceMoved(name, entry.detail(), node, entry.failover(), at, implied);
-      case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, RECOVERY -> null;
+      case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY -> null;
     };
   }
 

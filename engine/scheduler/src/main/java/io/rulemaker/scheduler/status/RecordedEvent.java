@@ -106,12 +106,17 @@ public record RecordedEvent(
      * The detail is {@link #cause} or {@link #POLICY}.
      */
     FENCING_CAUSE,
+    /** A fencing was requested for such a cause. A leader that is fenced records no result. */
+    FENCING_BEGUN,
     /** The cluster completed a transition after a failure or a stop. */
     RECOVERY;
 
     /** Returns whether policies can match this type. The other types help detect failovers. */
     public boolean isVisible() {
-      return this != RESOURCE_LOST && this != DEMOTION && this != FENCING_CAUSE && this != RECOVERY;
+      return switch (this) {
+        case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY -> false;
+        default -> true;
+      };
     }
 
     private String text() {
@@ -182,7 +187,7 @@ public record RecordedEvent(
 
   /** Returns the resource or, for a node event, the node that the entry is about. */
   public String subject() {
-    if (type == Type.FENCING_CAUSE) {
+    if (type == Type.FENCING_CAUSE || type == Type.FENCING_BEGUN) {
       return String.join(" ", node, resource, detail);
     }
     return resource.isEmpty() ? node : resource;
