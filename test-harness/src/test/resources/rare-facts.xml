@@ -23,6 +23,7 @@
       <primitive id="ignored" class="ocf" provider="heartbeat" type="Dummy">
         <operations><op id="ignored-monitor" name="monitor" interval="10s" on-fail="ignore"/></operations>
       </primitive>
+      <primitive id="stuck" class="ocf" provider="heartbeat" type="Dummy"/>
       <clone id="unique"><meta_attributes id="unique-meta">
         <nvpair id="unique-0" name="promotable" value="true"/>
         <nvpair id="unique-1" name="globally-unique" value="true"/>
@@ -31,6 +32,12 @@
     <constraints><rsc_order id="advisory" first="vm" then="ignored" score="0"/></constraints>
   </configuration>
   <status>
+    <events>
+      <event type="fencing-cause" time="10000" node="up" resource="stuck" detail="stop_0"/>
+      <event type="fencing-cause" time="20000" node="up" resource="stuck" detail="stop_0"/>
+      <event type="fencing-cause" time="30000" node="up" resource="stuck" detail="stop_0"/>
+      <event type="failure" time="100000" node="up" resource="stuck" detail="stop"/>
+    </events>
     <node_state id="1" uname="up" in_ccm="10" crmd="10" join="member" expected="member">
       <transient_attributes id="1"><instance_attributes id="status-1">
         <nvpair id="a" name="fail-count-ignored#monitor_10000" value="1"/>
@@ -49,6 +56,10 @@
       </lrm_resource>
       <lrm_resource id="guest" class="ocf" provider="pacemaker" type="remote">
         <lrm_rsc_op id="guest_last_failure_0" operation="monitor" interval="10000" call-id="2" rc-code="1" op-status="0"
+            transition-key="1:1:0:x" transition-magic="0:1;1:1:0:x" last-rc-change="100"/>
+      </lrm_resource>
+      <lrm_resource id="stuck" class="ocf" provider="heartbeat" type="Dummy">
+        <lrm_rsc_op id="stuck_last_failure_0" operation="stop" interval="0" call-id="2" rc-code="1" op-status="0"
             transition-key="1:1:0:x" transition-magic="0:1;1:1:0:x" last-rc-change="100"/>
       </lrm_resource>
       <lrm_resource id="expiring" class="ocf" provider="heartbeat" type="Dummy">

@@ -160,6 +160,10 @@ public final class Placement {
     restartDeferred = true;
   }
 
+  public boolean isUnmanaged() {
+    return unmanaged;
+  }
+
   public void markUnmanaged() {
     unmanaged = true;
   }

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.Comparator;
 import java.util.List;
 
@@ -35,6 +36,9 @@ public final class PlanFinalizer {
     cluster.resources.forEach(finalizer::notifyInstances);
     finalizer.addMaintenanceAction();
     cluster.actions.forEach(PlanFinalizer::select);
+    for (FencingLimit.Withheld failed : FencingLimit.of(cluster).stopsToRetry()) {
+      ActionFactory.request(cluster, failed.resource(), Task.STOP, failed.node(), false).select();
+    }
   }
 
   private void notifyInstances(Resource resource) {

@@ -12,9 +12,11 @@ import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Asks the rules whether a failure that has got a node fenced before may do so again. */
 public final class FencingLimit {
@@ -32,6 +34,8 @@ public final class FencingLimit {
   private final Cluster cluster;
   private final Map<List<Object>, Withheld> withheld = new LinkedHashMap<>();
 
+  private final Set<List<Object>> retries = new HashSet<>();
+
   private FencingLimit(Cluster cluster) {
     this.cluster = cluster;
   }
@@ -43,7 +47,7 @@ public final class FencingLimit {
   /** A failure whose fencing is withheld, and the number of fencings that it has caused. */
   public record Withheld(Primitive resource, Node node, String task, int fencings) {}
 
-  /** Returns the failures that still block their resources, or whose stop is being retried. */
+  /** Returns the failures that still block their resources. */
   public List<Withheld> withheld() {
     return withheld.values().stream()
         .filter(each -> each.resource.seen.activeOn.contains(each.node) && !each.node.unclean())
@@ -74,9 +78,25 @@ public final class FencingLimit {
     }
     withheld.put(
         List.of(resource, node), new Withheld(resource, node, failure.task(), failure.fencings()));
-    return entry.is(Task.STOP) && !rules.ask(Phase.OBSERVE, failure, StopRetry.class).isEmpty()
-        ? OnFail.RESTART
-        : OnFail.BLOCK;
+    if (entry.is(Task.STOP)
+        && resource.isManaged()
+        && !rules.ask(Phase.OBSERVE, failure, StopRetry.class).isEmpty()) {
+      retries.add(List.of(resource, node));
+    }
+    return OnFail.BLOCK;
+  }
+
+  /**
+   * Returns the failed stops that are due again. Their resources stay blocked, so that no other
+   * resource is moved in the expectation of a success.
+   */
+  public List<Withheld> stopsToRetry() {
+    return withheld().stream()
+        .filter(each -> retries.contains(List.of(each.resource, each.node)))
+        .filter(each -> each.node.isOnlineAndClean() && !each.node.maintenance())
+        .filter(each -> !each.resource.placement.isUnmanaged())
+        .filter(each -> each.resource.seen.pendingTask() != Task.STOP)
+        .toList();
   }
 
   /** Returns whether the fencing that a custom rule demands has been repeated too often. */
