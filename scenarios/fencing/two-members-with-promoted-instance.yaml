@@ -16,4 +16,4 @@ steps:
   - {heal: all, node-joined: n1, wait: 5s}
   - step: a hung primary is fenced once its head start has elapsed
     host-frozen: n2
-    expect: {fenced: n2, promoted: {db: n1}, within: 90s}
+    expect: {fenced: n2, promoted: {db: n1}, within: 2min}

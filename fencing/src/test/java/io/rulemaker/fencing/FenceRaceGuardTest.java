@@ -46,13 +46,13 @@ class FenceRaceGuardTest {
       delimiter = '|',
       textBlock =
           """
-          70000  | primitive a stonith:fence_power
+          100000 | primitive a stonith:fence_power
           0      | primitive a stonith:fence_power params off=1
-          130000 | primitive a stonith:fence_power params pcmk_reboot_timeout=120s
+          190000 | primitive a stonith:fence_power params pcmk_reboot_timeout=120s
           0      | primitive a stonith:fence_power params pcmk_delay_base=n1:5s
           0      | primitive a stonith:fence_power params delay=5
-          70000  | primitive a stonith:fence_power params delay=0 pcmk_delay_max=0
-          130000 | primitive a stonith:fence_power params off=1;primitive b stonith:fence_power;fencing_topology a,b
+          100000 | primitive a stonith:fence_power params delay=0 pcmk_delay_max=0
+          190000 | primitive a stonith:fence_power params off=1;primitive b stonith:fence_power;fencing_topology a,b
           0      | primitive a stonith:fence_power params off=1;primitive b stonith:fence_power;fencing_topology a b
           """)
   void waitsUnlessPeerIsOffOrUserHasConfiguredDelay(long expectedMs, String devices) {
@@ -70,7 +70,7 @@ class FenceRaceGuardTest {
 
     fence("primitive a stonith:fence_power");
 
-    assertEquals(FencingRequest.MAX_RETRY_MS + 70_000, waitedMs);
+    assertEquals(FencingRequest.MAX_RETRY_MS + 100_000, waitedMs);
     assertTrue(results.get(1).succeeded());
   }
 }

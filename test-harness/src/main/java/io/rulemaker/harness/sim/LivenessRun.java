@@ -48,7 +48,7 @@ public final class LivenessRun {
   private static final List<Kind> STALLING = List.of(Kind.FAILING_DISK, Kind.BROKEN_PATH);
 
   private static final long RETRY_MS = 5_000;
-  private static final long PEER_WAIT_MS = 65_000;
+  private static final long PEER_WAIT_MS = 95_000;
 
   /** Nearly half of the runs have a device, so a quarter of all runs has a slow one. */
   private static final int SLOW_DEVICE_PERCENT = 55;

@@ -32,9 +32,12 @@ public record FencingRequest(
    * @param testedMs the duration of the slowest fencing test, in ms; 0 if there was none
    */
   public record Precedence(int turns, long marginMs, long testedMs) {
-    /** Returns the wait in ms, given the time after which the target abandons its devices. */
+    /**
+     * Returns the wait in ms, given the timeout of the target's devices, which may act after it.
+     */
     public long waitMs(long timeoutMs) {
-      return turns * (marginMs + (testedMs > 0 ? Math.min(timeoutMs, 2 * testedMs) : timeoutMs));
+      long longestMs = timeoutMs * 3 / 2;
+      return turns * (marginMs + (testedMs > 0 ? Math.min(longestMs, 2 * testedMs) : longestMs));
     }
   }
 

@@ -76,7 +76,7 @@ public record LeaderContext(
         control,
         registry,
         promises,
-        new FencingPrecedence(member, term, registry.guard(), fencings.history()),
+        new FencingPrecedence(member, term, registry.guard(), fencings, control),
         new QuorumFiles(member, term, committed, control, start));
   }
 }

@@ -1,12 +1,14 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest.Precedence;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.PreferredSurvivor;
-import io.rulemaker.membership.fencing.FencingHistory;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +21,14 @@ import org.jspecify.annotations.Nullable;
  * the other. That is the one with more promoted instances, or else with more active resources.
  */
 public record FencingPrecedence(
-    MemberContext member, Term term, ExclusionGuard guard, FencingHistory history) {
+    MemberContext member,
+    Term term,
+    ExclusionGuard guard,
+    FencingCoordinator fencings,
+    LeaderController control) {
+  /** Puts an unclean member after every turn that a clean one can have. */
+  private static final int UNCLEAN_TURNS = 3;
+
   /** Chooses the {@link PreferredSurvivor}, while the peer can still learn of the choice. */
   public void update() {
     LocalNode self = member.self();
@@ -50,9 +59,13 @@ public record FencingPrecedence(
     Element cib = member.disk().cib();
     boolean races =
         member.quorum().counter().usesTwoNodeQuorum() || member.quorum().isIgnoredBy(cib);
-    int turns = member.survivor().turnOf(self.name(), target);
+    // The peer may have called its device before the contact was lost.
+    ObservedNode own = control.controller().plan().node(self.name());
+    int turns =
+        member.survivor().turnOf(self.name(), target)
+            + (own != null && own.unclean() ? UNCLEAN_TURNS : 0);
     return races && turns > 0 && self.options(cib).options().priorityFencingDelayMs <= 0
-        ? new Precedence(turns, self.responseTimeoutMs(), history.slowestTestMs())
+        ? new Precedence(turns, self.responseTimeoutMs(), fencings.history().slowestTestMs())
         : null;
   }
 
