@@ -73,6 +73,8 @@ final class ActionDispatcher {
   /** The actions of the last decision that were deferred for too long. They are never sent. */
   private final List<PerformOperation> expired = new ArrayList<>();
 
+  private boolean withheldUnfencing;
+
   ActionDispatcher(LeaderContext leader) {
     this.self = leader.member().self();
     this.out = leader.member().out();
@@ -270,6 +272,11 @@ final class ActionDispatcher {
         .formatted(request.task(), request.resource(), request.node(), nodes);
   }
 
+  /** Returns whether a node was not unfenced in this transition, because of what it holds. */
+  boolean hasWithheldUnfencing() {
+    return withheldUnfencing;
+  }
+
   /** Returns the refused actions. The caller removes those that are resolved or obsolete. */
   List<PerformOperation> refused() {
     return refused;
@@ -350,6 +357,7 @@ final class ActionDispatcher {
   void beginTransition() {
     expired.clear();
     refused.clear();
+    withheldUnfencing = false;
     reservations.forgetResults();
   }
 
@@ -375,6 +383,7 @@ final class ActionDispatcher {
       // A change of a device makes the scheduler unfence every node, even one that it has fenced.
       results.add(action.finished(new FencingResult(Outcome.DONE, "it is not connected", null)));
     } else if (unfences && mayBeFencedWithoutRecord(target)) {
+      withheldUnfencing = true;
       skip(action, Outcome.DONE, target + " is not unfenced: its resources also run elsewhere");
     } else if (view.isIsolated() && !target.equals(self.name())) {
       String reason = " is not fenced, because this node cannot reach the message brokers";

@@ -113,6 +113,9 @@ final class HolderResolver {
       statusChanged = true;
       ended = control.controller().decision();
       findUnrecorded();
+      if (dispatcher.hasWithheldUnfencing()) {
+        probeOverlooked(); // Starts fail without the access, so the leader may never be idle.
+      }
     }
   }
 
