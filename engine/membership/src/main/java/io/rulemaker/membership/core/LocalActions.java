@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,13 @@ public final class LocalActions {
   private final Set<String> pendingKeys = new HashSet<>();
   private final Holdings holdings = new Holdings();
 
-  /** The recorded instance of the target of each pending fencing when it began, if any. */
-  private final Map<TransitionKey, @Nullable String> fencings = new HashMap<>();
+  /** A fencing, with the recorded instance of its target when it began, if any. */
+  private record Call(FenceNode action, @Nullable String targetInstance) {}
+
+  private final Map<TransitionKey, Call> fencings = new HashMap<>();
+
+  /** The last fencing that this node has completed, by target. */
+  private final Map<String, FenceNode> completed = new HashMap<>();
 
   public LocalActions(Outbox out, MemberView view, StatusReplica replica, ActivationRule rule) {
     this.rule = rule;
@@ -80,7 +86,8 @@ public final class LocalActions {
    */
   public void fence(FenceNode action, @Nullable Element proposed) {
     if (receive(action)) {
-      fencings.put(action.key(), view.recordedInstanceOf(action.request().target()));
+      fencings.put(
+          action.key(), new Call(action, view.recordedInstanceOf(action.request().target())));
       out.add(new MemberOutput.Fence(action, proposed));
     }
   }
@@ -97,7 +104,27 @@ public final class LocalActions {
       pendingKeys.remove(result.key().toString());
       holdings.finish(result);
     }
-    return event instanceof Event.FencingFinished result ? fencings.remove(result.key()) : null;
+    Call call = event instanceof Event.FencingFinished end ? fencings.remove(end.key()) : null;
+    if (call == null) {
+      return null;
+    }
+    completed.put(call.action.request().target(), call.action);
+    return call.targetInstance;
+  }
+
+  /** Returns the term in which this node was asked for the last fencing, if that had the result. */
+  public Optional<Long> termOf(Event.FencingFinished result) {
+    return Optional.ofNullable(completed.get(result.request().target()))
+        .filter(last -> last.key().equals(result.key()))
+        .map(FenceNode::term);
+  }
+
+  /** Returns whether this node is calling a device for an earlier instance than the given one. */
+  public boolean isFencingPredecessorOf(String node, String instance) {
+    return fencings.values().stream()
+        .filter(call -> call.targetInstance != null && !call.targetInstance.equals(instance))
+        .map(call -> call.action.request())
+        .anyMatch(it -> it.target().equals(node) && !it.unfences() && it.watchdogMs() == 0);
   }
 
   /** Returns the resources that may be active on this node. */

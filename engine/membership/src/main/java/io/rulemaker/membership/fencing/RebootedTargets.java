@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
 public final class RebootedTargets {
   private final LocalNode self;
   private final Outbox out;
+  private final LocalActions localActions;
   private final List<PendingFencing> running;
   private final UnansweredCalls unanswered;
   private final Predicate<String> quarantined;
@@ -30,6 +32,7 @@ public final class RebootedTargets {
       Predicate<String> quarantined) {
     this.self = member.self();
     this.out = member.out();
+    this.localActions = member.localActions();
     this.running = running;
     this.unanswered = unanswered;
     this.quarantined = quarantined;
@@ -46,7 +49,9 @@ public final class RebootedTargets {
             .anyMatch(
                 each ->
                     each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
-        || (!follows && unanswered.excludes(node, instance, self.nowMs()));
+        || (!follows
+            && (unanswered.excludes(node, instance, self.nowMs())
+                || localActions.isFencingPredecessorOf(node, instance)));
   }
 
   /** Returns whether a rebooted node has asked to join, and a device may still act on it. */

@@ -42,8 +42,13 @@ final class UnansweredCalls {
     target.timeouts++;
   }
 
+  /** Records that a device has answered in time, so that its delay needs no longer exclusion. */
   void recordSuccess(String node) {
-    find(node).ifPresent(target -> target.timeouts = 0);
+    Target target = targets.get(node);
+    if (target != null) {
+      target.timeouts = 0;
+      target.doublings = 0;
+    }
   }
 
   void recordJoinRequest(String node, String instance) {

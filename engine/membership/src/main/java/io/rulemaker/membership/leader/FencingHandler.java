@@ -12,6 +12,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -39,6 +40,7 @@ final class FencingHandler {
   private final Outbox out;
   private final MemberView view;
   private final Quorum quorum;
+  private final LocalActions localActions;
   private final Term term;
   private final FencingCoordinator fencings;
   private final ActionDispatcher dispatcher;
@@ -56,6 +58,7 @@ final class FencingHandler {
     this.out = leader.member().out();
     this.view = leader.member().view();
     this.quorum = leader.member().quorum();
+    this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.fencings = leader.fencings();
     this.dispatcher = dispatcher;
@@ -119,12 +122,22 @@ final class FencingHandler {
     if (control.mayUnfence() || view.executors().contains(target) || event.result().byWatchdog()) {
       return false;
     }
-    if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target)) {
+    if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target) && mayHaveVotedSince(event)) {
       // The target may have rebooted and gained quorum from a vote, without naming its instance.
+
       return false;
     }
     String admitted = registry.recordOf(target).instance();
     return admitted == null || admitted.equals(targetInstance);
+  }
+
+  /** Only the other voter can rule out a vote for the target, and only for its own fencing. */
+  private boolean mayHaveVotedSince(FencingFinished event) {
+    return !quorum.counter().canAttest(self.name())
+        || localActions
+            .termOf(event)
+            .map(since -> quorum.mayHaveGainedQuorumAlone(event.request().target(), since))
+            .orElse(true);
   }
 
   private void ended(PendingFencing fencing, FencingResult result) {
