@@ -119,6 +119,7 @@ final class FailingResourceDrill implements Watcher {
     Runnable allowBoot = target.keepOff();
     await(() -> fencings > before, "the lost node " + target.name() + " was not fenced");
     allowBoot.run();
+    cluster.time().after(POWER_ON_DELAY_MS, () -> cluster.boot(target));
     await(target::serves, target.name() + " did not boot after its fencing");
   }
 
