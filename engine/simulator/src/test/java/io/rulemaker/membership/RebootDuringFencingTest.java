@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.status.NodeState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +28,20 @@ class RebootDuringFencingTest {
    * Runs the cluster for ten minutes, in which a host boots whenever it has been off for a time.
    */
   private void runWithReboots(String node, int bootSeconds) {
-    ScriptedCluster.Machine host = cluster.machine(node);
-    int offSeconds = 0;
+    runWithReboots(List.of(node), bootSeconds);
+  }
+
+  private void runWithReboots(List<String> nodes, int bootSeconds) {
+    Map<String, Integer> offSeconds = new HashMap<>();
     for (int second = 0; second < 600; second++) {
       cluster.run(1_000);
-      offSeconds = host.up() ? 0 : offSeconds + 1;
-      if (offSeconds >= bootSeconds) {
-        host.start();
+      for (String node : nodes) {
+        ScriptedCluster.Machine host = cluster.machine(node);
+        if (host.up()) {
+          offSeconds.remove(node);
+        } else if (offSeconds.merge(node, 1, Integer::sum) >= bootSeconds) {
+          host.start();
+        }
       }
     }
   }
@@ -79,10 +89,11 @@ class RebootDuringFencingTest {
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
   }
 
-  @Test
-  void rebootedMemberJoinsAtOnceIfQuorumNeedsIt() {
+  @ParameterizedTest
+  @CsvSource({"30, 3", "50, 10", "85, 10"})
+  void twoRebootedMembersDoNotTakeTurnsAtBeingFenced(int actSeconds, int bootSeconds) {
     start();
-    setDelays(50, 0);
+    setDelays(actSeconds, 0);
     cluster.machine("c").powerOff();
     cluster.run(5_000);
     cluster.machine("c").start();
@@ -91,8 +102,9 @@ class RebootDuringFencingTest {
     assertTrue(cluster.machine("b").state().notes().toString().contains("'c' has restarted"));
 
     cluster.machine("b").powerOff();
-    cluster.run(5_000);
+    runWithReboots(List.of("b", "c"), bootSeconds);
 
-    assertTrue(cluster.machine("a").state().quorate(), cluster.describe());
+    assertTrue(cluster.fenced.size() <= 2, cluster.fenced.toString());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
   }
 }

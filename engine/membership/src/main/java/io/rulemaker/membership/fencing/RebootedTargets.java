@@ -43,15 +43,17 @@ public final class RebootedTargets {
    *
    * @param follows whether an earlier instance is still a follower, and would be fenced if its
    *     successor stayed out for a call that no pending fencing accounts for
+   * @param quorate if false, the cluster needs the node, and risks one abandoned call
    */
-  public boolean isDeviceActing(String node, String instance, boolean follows) {
+  public boolean isDeviceActing(String node, String instance, boolean follows, boolean quorate) {
+    boolean abandoned =
+        unanswered.excludes(node, instance, self.nowMs())
+            && (quorate || unanswered.isRepeated(node));
     return running.stream()
             .anyMatch(
                 each ->
                     each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
-        || (!follows
-            && (unanswered.excludes(node, instance, self.nowMs())
-                || localActions.isFencingPredecessorOf(node, instance)));
+        || (!follows && (abandoned || localActions.isFencingPredecessorOf(node, instance)));
   }
 
   /** Returns whether a rebooted node has asked to join, and a device may still act on it. */

@@ -60,6 +60,11 @@ final class UnansweredCalls {
     return find(node).filter(it -> nowMs < it.untilMs && !instance.equals(it.instance)).isPresent();
   }
 
+  /** Returns whether a node has been back between two calls without an answer. */
+  boolean isRepeated(String node) {
+    return find(node).filter(target -> target.doublings > 0).isPresent();
+  }
+
   /** Returns whether a node has rebooted, and is waiting for the end of its exclusion. */
   boolean isWaiting(String node, long nowMs) {
     return find(node).filter(target -> nowMs < target.untilMs && target.returned).isPresent();

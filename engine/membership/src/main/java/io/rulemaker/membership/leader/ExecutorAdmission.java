@@ -109,7 +109,9 @@ final class ExecutorAdmission {
     }
     if (!term.followers().has(node, instance)) {
       fencings.rebootedTargets().recordJoinRequest(node, instance);
-      if (fencings.rebootedTargets().isDeviceActing(node, instance, term.followers().has(node))) {
+      if (fencings
+          .rebootedTargets()
+          .isDeviceActing(node, instance, term.followers().has(node), true)) {
         return;
       }
       term.followers().addExecutor(node, instance);

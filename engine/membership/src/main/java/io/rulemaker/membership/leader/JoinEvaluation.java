@@ -39,7 +39,7 @@ record JoinEvaluation(
   /**
    * Returns whether a voter may become a follower. One whose removal is almost complete would be
    * lost and fenced. One that a watchdog or a device is about to reset votes again after each
-   * heartbeat, and is admitted later, or as soon as quorum is lost.
+   * heartbeat, and is admitted later.
    */
   boolean isAdmissible(String node, VoteResponse vote) {
     return vote.term() == term.number()
@@ -47,10 +47,9 @@ record JoinEvaluation(
         && !memberChanges.isRemovalFinal(node)
         && !term.followers().has(node, vote.instance())
         && (term.followers().has(node) || !fencings.isQuarantined(node))
-        && !(term.quorate()
-            && fencings
-                .rebootedTargets()
-                .isDeviceActing(node, vote.instance(), term.followers().has(node)));
+        && !fencings
+            .rebootedTargets()
+            .isDeviceActing(node, vote.instance(), term.followers().has(node), term.quorate());
   }
 
   /** Records a vote for this leader, whether or not the voter is admissible. */
