@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.QuorumCounter.Settings;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.status.NodeState;
@@ -137,7 +137,7 @@ public sealed interface MemberMessage extends Message {
       List<Report> reports,
       List<String> pendingActions,
       List<Hold> holds,
-      QuorumCounter.@Nullable Settings file)
+      @Nullable Settings file)
       implements MemberMessage {
     public FetchResponse {
       Require.present(vote, "vote");

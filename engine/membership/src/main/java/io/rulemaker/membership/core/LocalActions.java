@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,7 @@ public final class LocalActions {
   /** Returns the term in which this node was asked for the last fencing, if that had the result. */
   public Optional<Long> termOf(Event.FencingFinished result) {
     return Optional.ofNullable(completed.get(result.request().target()))
-        .filter(last -> last.key().equals(result.key()))
+        .filter(last -> Objects.equals(last.key(), result.key()))
         .map(FenceNode::term);
   }
 
