@@ -185,9 +185,9 @@
   safeguard: A rebooted node is not admitted while a device may act on it.
   section: fencing
   edits:
-    - class: io.rulemaker.membership.leader.JoinEvaluation
-      find: '!(term.quorate()'
-      replace: '!(false'
+    - class: io.rulemaker.membership.fencing.RebootedTargets
+      find: 'return running.stream()'
+      replace: 'return false && running.stream()'
 
 - name: unanswered-call-forgotten
   safeguard: A rebooted node stays out after a call of its device has timed out.
