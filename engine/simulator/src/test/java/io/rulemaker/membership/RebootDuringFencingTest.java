@@ -65,6 +65,24 @@ class RebootDuringFencingTest {
   }
 
   @Test
+  void fencedMemberStaysOutUntilNoOtherNodeIsBeingFenced() {
+    cluster.addExecutor("x");
+    start();
+    setDelays(30, 0);
+    cluster.machine("c").powerOff();
+    cluster.run(20_000);
+    cluster.machine("x").powerOff();
+    cluster.run(20_000);
+
+    cluster.machine("c").start();
+    cluster.run(5_000);
+    assertFalse(NodeState.of(cluster.machine("a").state().cib(), "c").hasJoined());
+
+    cluster.run(60_000);
+    assertTrue(NodeState.of(cluster.machine("a").state().cib(), "c").hasJoined());
+  }
+
+  @Test
   void crashedExecutorIsFencedOnce() {
     cluster.addExecutor("x");
     start();

@@ -324,6 +324,9 @@ public final class FencingCoordinator {
     if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
       unanswered.recordSuccess(request.target());
+      if (!fencing.targetRestarted) {
+        rebooted.recordFenced(request.target());
+      }
       cancelHeadStart(request.target());
 
     } else if (!request.unfences() && !fencing.targetRestarted) {
@@ -396,6 +399,7 @@ public final class FencingCoordinator {
    * instances do not apply to the new instance.
    */
   public void recordInstanceUp(String node, String instance) {
+    rebooted.recordJoined(node);
     lastFailed.remove(node);
     markOutdated(node);
     cancelHeadStart(node);

@@ -5,7 +5,9 @@ import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +21,9 @@ public final class RebootedTargets {
   private final List<PendingFencing> running;
   private final UnansweredCalls unanswered;
   private final Predicate<String> quarantined;
+
+  /** The nodes that this leader has fenced, and that have not joined since. */
+  private final Set<String> fenced = new HashSet<>();
 
   /**
    * Creates the view of a coordinator's fencings.
@@ -54,6 +59,23 @@ public final class RebootedTargets {
                 each ->
                     each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
         || (!follows && (abandoned || localActions.isFencingPredecessorOf(node, instance)));
+  }
+
+  /**
+   * Returns whether a fenced node waits for the fencing of another one. Starts need a moment at
+   * which no node is unclean, which two nodes that keep failing would otherwise never leave.
+   */
+  public boolean awaitsOtherFencing(String node) {
+    return fenced.contains(node)
+        && running.stream().anyMatch(each -> each.isUnderWay() && each.callsDevices());
+  }
+
+  void recordFenced(String node) {
+    fenced.add(node);
+  }
+
+  void recordJoined(String node) {
+    fenced.remove(node);
   }
 
   /** Returns whether a rebooted node has asked to join, and a device may still act on it. */

@@ -47,6 +47,7 @@ record JoinEvaluation(
         && !memberChanges.isRemovalFinal(node)
         && !term.followers().has(node, vote.instance())
         && (term.followers().has(node) || !fencings.isQuarantined(node))
+        && !(term.quorate() && fencings.rebootedTargets().awaitsOtherFencing(node))
         && !fencings
             .rebootedTargets()
             .isDeviceActing(node, vote.instance(), term.followers().has(node), term.quorate());
