@@ -98,9 +98,7 @@ record StatusHints(Reply.State state, Cluster cluster) {
               .formatted(missing));
     }
     String advice =
-        "A majority of the "
-            + members.size()
-            + " members must be connected. If too many are permanently lost, see 'rulemaker cluster recover --help'.";
+        "Members with a majority of the votes must be connected. If too many are permanently lost, see 'rulemaker cluster recover --help'.";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
       missing += " or the witness";
       advice =
