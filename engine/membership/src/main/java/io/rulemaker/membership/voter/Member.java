@@ -2,6 +2,7 @@ package io.rulemaker.membership.voter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
@@ -36,6 +37,7 @@ import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.scheduler.config.OptionsReader;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Optional;
@@ -356,6 +358,9 @@ public final class Member implements Participant {
     String targetInstance = member.localActions().finish(event);
     member.alerts().operation(event);
     MemberMessage.Report report = member.localReports().add(event, targetInstance, self.nowMs());
+    if (event instanceof Event.FencingFinished fencing && mayLoseStorageUnnoticed(fencing)) {
+      exitAsFenced();
+    }
     if (state.leadership() != null) {
       state.leadership().messages().handle(self.name(), report);
     } else if (state.follower() != null) {
@@ -366,8 +371,20 @@ public final class Member implements Participant {
         && fencing.confirmsTargetDown()
         && !fencing.result().byWatchdog()
         && fencing.request().target().equals(self.name())) {
-      NodeRecord own = NodeRecord.NONE.joined(self.instance());
-      member.view().learnFencing(self.name(), own.fencedByDevice());
+      exitAsFenced();
     }
+  }
+
+  /** Returns whether this node has given up on a storage fencing of itself, which may still act. */
+  private boolean mayLoseStorageUnnoticed(Event.FencingFinished fencing) {
+    return fencing.result().unanswered()
+        && !fencing.request().unfences()
+        && fencing.request().target().equals(self.name())
+        && OptionsReader.isUnfencingInUse(new CibDocument(member.disk().cib()));
+  }
+
+  private void exitAsFenced() {
+    NodeRecord own = NodeRecord.NONE.joined(self.instance());
+    member.view().learnFencing(self.name(), own.fencedByDevice());
   }
 }
