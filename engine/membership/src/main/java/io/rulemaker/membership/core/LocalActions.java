@@ -9,6 +9,7 @@ import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -121,11 +122,12 @@ public final class LocalActions {
   }
 
   /** Returns whether this node is calling a device for an earlier instance than the given one. */
-  public boolean isFencingPredecessorOf(String node, String instance) {
+  public boolean isFencingPredecessorOf(String node, String instance, Element cib) {
     return fencings.values().stream()
-        .filter(call -> call.targetInstance != null && !call.targetInstance.equals(instance))
-        .map(call -> call.action.request())
-        .anyMatch(it -> it.target().equals(node) && !it.unfences() && it.watchdogMs() == 0);
+            .filter(call -> call.targetInstance != null && !call.targetInstance.equals(instance))
+            .map(call -> call.action.request())
+            .anyMatch(it -> it.target().equals(node) && !it.unfences())
+        && FencingDigest.hasDevices(cib);
   }
 
   /** Returns the resources that may be active on this node. */

@@ -10,6 +10,7 @@ import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -35,6 +36,7 @@ public final class Election {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
+  private final LocalActions localActions;
   private final long term;
   private final long startedMs;
   private final VoteRequest request;
@@ -77,6 +79,7 @@ public final class Election {
     this.view = member.view();
     this.quorum = member.quorum();
     this.witness = member.witness();
+    this.localActions = member.localActions();
     this.term = quorum.nextTerm();
     Invariant.check(
         term > disk.promised(), "a new term is higher than the last vote", term, disk.promised());
@@ -253,8 +256,11 @@ public final class Election {
     }
   }
 
+  /** Counts a vote, unless it is from a rebooted node on which this member's device is acting. */
   public void handle(String sender, VoteResponse vote) {
-    if (vote.term() == term && view.members().contains(sender)) {
+    if (localActions.isFencingPredecessorOf(sender, vote.instance(), disk.cib())) {
+      pending.remove(sender);
+    } else if (vote.term() == term && view.members().contains(sender)) {
       rejections.remove(sender);
       pending.add(sender);
       fetcher.handleVote(sender, vote);

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 public final class RebootedTargets {
   private final LocalNode self;
   private final Outbox out;
+  private final Disk disk;
   private final LocalActions localActions;
   private final List<PendingFencing> running;
   private final UnansweredCalls unanswered;
@@ -37,6 +39,7 @@ public final class RebootedTargets {
       Predicate<String> quarantined) {
     this.self = member.self();
     this.out = member.out();
+    this.disk = member.disk();
     this.localActions = member.localActions();
     this.running = running;
     this.unanswered = unanswered;
@@ -58,7 +61,8 @@ public final class RebootedTargets {
             .anyMatch(
                 each ->
                     each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
-        || (!follows && (abandoned || localActions.isFencingPredecessorOf(node, instance)));
+        || (!follows
+            && (abandoned || localActions.isFencingPredecessorOf(node, instance, disk.cib())));
   }
 
   /**
