@@ -67,6 +67,8 @@ record ElectionHandler(
         && rejection.term() == leader.term().number()
         && rejection.votedTerm() > rejection.term()
         && rejection.leader() == null // The voter has voted in a higher term that has no leader.
+        && !(leader.term().hasConfirmedQuorum()
+            && leader.fencings().rebootedTargets().isKeptOut(voter))
         && candidacy
             .rules()
             .tryInterruptWaits(leader.term(), leader.fencings().watchdogTargets())) {
