@@ -68,9 +68,18 @@ class SimulationRunTest {
             2022838, 2100036, 2104670, 2105323, 2106027, 2106781, 2110177, 2110614, 2111538,
             2114616, 2114884, 2119164, 2121345, 2123039, 2123129, 2124481, 2125068, 2126462,
             2126272, 2136303, 2137923, 2138208, 2150863, 2153201, 2153493, 2154351, 2155361,
-            2156345, 2158975, 2159951, 2167295, 2178206, 2179443, 2185221, 2185630, 2194005,
-            2194054, 2197930, 2198239, 2198264),
+            2156345, 2158975, 2159951, 2167295, 2178206, 2179443, 2185221, 2185630),
         seed -> SimulationRun.run(seed, ClusterShape.WITH_FAST_FENCING, null));
+  }
+
+  /** Each of these seeds has found a defect with a slow fence device. */
+  @Test
+  @Tag("system")
+  void regressionSeedsWithSlowDevicesPass() throws YamlException {
+    assertMatchesList(
+        LongStream.of(2194005, 2194054, 2197930, 2198239, 2198264),
+        seed -> SimulationRun.run(seed, null));
+    assertMatchesList(LongStream.of(2196244, 2199445), seed -> LivenessRun.run(seed, null));
   }
 
   /** The other tests cover the listed seeds in their own ranges. */

@@ -121,6 +121,14 @@ public final class LocalActions {
         .map(FenceNode::term);
   }
 
+  /** Returns whether an earlier term's fencing of a request's target is still running here. */
+  public boolean isRepetition(FenceNode action) {
+    return fencings.values().stream()
+        .map(Call::action)
+        .filter(earlier -> earlier.term() < action.term() && !earlier.request().unfences())
+        .anyMatch(earlier -> earlier.request().target().equals(action.request().target()));
+  }
+
   /** Returns whether this node is calling a device for an earlier instance than the given one. */
   public boolean isFencingPredecessorOf(String node, String instance, Element cib) {
     return fencings.values().stream()

@@ -87,7 +87,7 @@ public final class FencingCoordinator {
         && unanswered.isWaiting(fencing.target(), self.nowMs())) {
       String reason = "the node has rebooted, and an earlier call of its device may still act";
       awaitJoin(fencing, new FencingResult(Outcome.FAILED, reason, null));
-    } else if (blockersOf(fencing).isEmpty()) {
+    } else if (!isBlocked(fencing)) {
       dispatchToNext(fencing, fencers);
     }
   }
@@ -102,12 +102,26 @@ public final class FencingCoordinator {
     history.changed();
   }
 
-  /** Returns the unfencings that must end before a fencing is dispatched. */
-  private List<PendingFencing> blockersOf(PendingFencing fencing) {
-    return running.stream()
-        .filter(other -> other.request().unfences() && !fencing.request().unfences())
-        .filter(other -> other.target().equals(fencing.target()))
-        .toList();
+  /**
+   * Returns whether a fencing waits for an unfencing, or for this node's call from an earlier term.
+   * Frequent elections would otherwise queue calls faster than a slow device completes them.
+   */
+  private boolean isBlocked(PendingFencing fencing) {
+    return !fencing.request().unfences()
+        && ((fencing.callsDevices() && localActions.isRepetition(fencing.action))
+            || running.stream()
+                .anyMatch(it -> it.request().unfences() && it.target().equals(fencing.target())));
+  }
+
+  /** Ends the controller's undispatched fencings of a node that an earlier call has fenced. */
+  public List<PendingFencing> takeWaiting(String target) {
+    List<PendingFencing> waiting =
+        running.stream()
+            .filter(it -> it.target().equals(target) && it.isUnderWay())
+            .filter(it -> it.fencer == null && it.client == null)
+            .toList();
+    running.removeAll(waiting);
+    return waiting;
   }
 
   /** Recalls the requests that a remote fencer has not answered for the given time, in ms. */
@@ -453,17 +467,16 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Dispatches the fencings that no longer wait for an unfencing. The lease must be valid.
+   * Dispatches the fencings that no longer wait for an earlier call. The lease must be valid.
    *
    * @return the failure events for those that became obsolete while they waited, and for those that
    *     no longer wait for their target to join
    */
   public List<Event> dispatchWaiting(Collection<String> fencers) {
     return dispatchOrFail(
-        each ->
-            each.failure == null ? each.fencer == null && blockersOf(each).isEmpty() : isDue(each),
+        each -> each.failure == null ? each.fencer == null && !isBlocked(each) : isDue(each),
         fencers,
-        "its target rejoined, or quorum was lost, while it waited for an unfencing");
+        "its target rejoined, or quorum was lost, while it waited for an earlier call");
   }
 
   /** Returns whether {@link #dispatchWaiting} has a failure to report. */

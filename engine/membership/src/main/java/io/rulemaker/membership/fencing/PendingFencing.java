@@ -33,7 +33,7 @@ public final class PendingFencing {
 
   private final boolean hasDevices;
 
-  /** The node that performs the fencing; null while it waits for an unfencing. */
+  /** The node that performs the fencing; null while it waits for an earlier call. */
   @Nullable String fencer;
 
   /** When the request was last sent to that node or recalled from it, in ms. */
@@ -200,7 +200,7 @@ public final class PendingFencing {
 
   /** Returns the entry that shows this fencing as pending in the history. */
   Fencing toEntry() {
-    String detail = fencer == null ? "waits for an unfencing" : "by " + fencer;
+    String detail = fencer == null ? "waits for an earlier call" : "by " + fencer;
     if (failure != null) {
       detail = "has failed, and is not retried while the rebooted node waits to join";
     } else if (request().precedence() != null) {

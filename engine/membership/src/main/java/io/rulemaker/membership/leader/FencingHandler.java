@@ -83,6 +83,11 @@ final class FencingHandler {
     } else {
       List<Event> events = new ArrayList<>(inherit(event, targetInstance, true));
       if (events.contains(event) && event.confirmsTargetDown()) {
+        List<PendingFencing> waiting = fencings.takeWaiting(event.request().target());
+        if (!waiting.isEmpty()) {
+          events.clear();
+          waiting.forEach(each -> events.addAll(each.resultEvents(event.result())));
+        }
         events.addAll(removeFenced(event.request().target()));
       }
       loop.run(events);
