@@ -4,4 +4,9 @@
 # A change of the protocol or the simulator changes the course of most runs: before you remove an
 # entry, reproduce its defect in a scripted test, and run the ranges of SimulationRunTest again.
 
-[]
+- defect: >-
+    A node is fenced while a live migration to it runs, and migrate_to then succeeds. The instance
+    may have arrived after a reboot, so the node is fenced again, even if it is still off.
+  violation: 'fenced n3 again without a new failure'
+  seeds:
+    faults: [2199789]
