@@ -61,7 +61,7 @@
   test: io.rulemaker.membership.FencedIncarnationTest#slowUnfencingDoesNotUndoALaterFencing
   edits:
     - class: io.rulemaker.membership.fencing.FencingCoordinator
-      find: 'other.request().unfences() && !fencing.request().unfences()'
+      find: 'it.request().unfences() && it.target().equals(fencing.target())'
       replace: 'false'
 
 - name: fencing-applies-to-later-instance
