@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * A configured fence device: its agent, its parameters, and the settings that control how it is
@@ -228,9 +229,10 @@ public final class FenceDevice {
     return requestedMs + base + random;
   }
 
-  /** Returns whether the user has configured a delay before this device fences a node. */
-  boolean hasDelay(String target) {
-    return delayMs(target, 0, 1) > 0 || Durations.interval(parameters.get("delay")).orElse(0) > 0;
+  /** Returns the shortest and the longest delay before this device fences a node, in ms. */
+  LongStream delayBoundsMs(String target) {
+    long agentMs = Durations.interval(parameters.get("delay")).orElse(0);
+    return LongStream.of(agentMs + delayMs(target, 0, 0), agentMs + delayMs(target, 0, 1));
   }
 
   /** Parses {@code pcmk_delay_base}: one value ({@code 5s}), or one per node ({@code n1:5s}). */

@@ -48,7 +48,7 @@ final class FenceRaceGuard {
       CompletionStage<?> canceled,
       Supplier<CompletableFuture<FencingResult>> fencing) {
     FencingRequest.Precedence precedence = request.precedence();
-    if (precedence == null || hasConfiguredDelay(configured, request.target())) {
+    if (precedence == null || delaysDiffer(configured, request.target())) {
       return fencing.get();
     }
     long waitMs = precedence.waitMs(peerTimeoutMs(configured, request));
@@ -94,9 +94,16 @@ final class FenceRaceGuard {
     return Stream.concat(configured.devices().stream(), configured.foreignDevices().stream());
   }
 
-  private static boolean hasConfiguredDelay(FencingConfiguration configured, String target) {
+  /** Returns whether the user has chosen the winner. One delay for all devices chooses nobody. */
+  private static boolean delaysDiffer(FencingConfiguration configured, String target) {
     return allDevices(configured)
-        .anyMatch(device -> device.hasDelay(target) || device.hasDelay(configured.node()));
+            .flatMapToLong(
+                device ->
+                    LongStream.concat(
+                        device.delayBoundsMs(target), device.delayBoundsMs(configured.node())))
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** Returns how long the peer may take to fence this node, in ms. */

@@ -82,13 +82,20 @@ public record TransitionPlan(
    *
    * @param remote whether it is an executor or a guest node, rather than a member
    * @param maintenance whether the node or the whole cluster is in maintenance mode
+   * @param priority the sum of the priorities of its active resources
    */
   public record ObservedNode(
-      String name, boolean remote, boolean online, boolean unclean, boolean maintenance) {
+      String name,
+      boolean remote,
+      boolean online,
+      boolean unclean,
+      boolean maintenance,
+      int priority) {
 
     private static ObservedNode of(Node node, Cluster cluster) {
       boolean maintenance = node.maintenance() || cluster.options().maintenanceMode;
-      return new ObservedNode(node.name, node.remote, node.online(), node.unclean(), maintenance);
+      return new ObservedNode(
+          node.name, node.remote, node.online(), node.unclean(), maintenance, node.prioritySum());
     }
   }
 

@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Code;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Determines whether two disconnected members that both keep quorum would fence each other. A
@@ -61,7 +62,7 @@ public final class FenceRace {
    */
   public boolean isPossible(Node first, Node second, long fencingMs, long priorityLeadMs) {
     if (!cluster.options().fencingEnabled
-        || !hasConfiguredDelay()
+        || (priorityLeadMs == 0 && !delaysDiffer(first, second))
         || !canBePoweredOff(first)
         || !canBePoweredOff(second)) {
       return false;
@@ -79,15 +80,21 @@ public final class FenceRace {
     return !devices.isEmpty() && !FenceDeviceCoverage.usesReservations(devices.get(0));
   }
 
-  /** Without any delay, the member with less to lose waits for the other's device. */
-  private boolean hasConfiguredDelay() {
-    return cluster.options().priorityFencingDelayMs > 0
-        || DeviceResources.enabled(cluster).stream()
-            .anyMatch(
+  /** Unless delays differ, the member with less to lose waits for the other's device. */
+  private boolean delaysDiffer(Node first, Node second) {
+    return DeviceResources.enabled(cluster).stream()
+            .flatMapToLong(
                 device ->
-                    durationMs(device, "delay") > 0
-                        || durationMs(device, "pcmk_delay_max") > 0
-                        || cluster.nodes.stream().anyMatch(node -> baseDelayMs(device, node) > 0));
+                    LongStream.concat(delayBoundsMs(device, first), delayBoundsMs(device, second)))
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  private LongStream delayBoundsMs(Primitive device, Node node) {
+    long baseMs = baseDelayMs(device, node);
+    return LongStream.of(baseMs, Math.max(baseMs, durationMs(device, "pcmk_delay_max")))
+        .map(ms -> ms + durationMs(device, "delay"));
   }
 
   private long fixedDelayMs(Node node) {

@@ -64,7 +64,13 @@ public record FencingPrecedence(
     int turns =
         member.survivor().turnOf(self.name(), target)
             + (own != null && own.unclean() ? UNCLEAN_TURNS : 0);
-    return races && turns > 0 && self.options(cib).options().priorityFencingDelayMs <= 0
+    ObservedNode other = control.controller().plan().node(target);
+    boolean decidedByPriority =
+        self.options(cib).options().priorityFencingDelayMs > 0
+            && own != null
+            && other != null
+            && own.priority() != other.priority();
+    return races && turns > 0 && !decidedByPriority
         ? new Precedence(turns, self.responseTimeoutMs(), fencings.history().slowestTestMs())
         : null;
   }
