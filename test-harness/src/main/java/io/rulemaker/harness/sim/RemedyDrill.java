@@ -41,9 +41,6 @@ final class RemedyDrill {
   private final int timeoutSeconds;
   private SimulatedMachine target;
 
-  /** Whether a broken device is called again and again, so that the leader may never be idle. */
-  private boolean retriesFencing;
-
   RemedyDrill(VirtualCluster cluster, SimulatedOperator operator, RunOptions options) {
     this.cluster = cluster;
     this.operator = operator;
@@ -98,7 +95,7 @@ final class RemedyDrill {
     Remedy remedy = random.pick(holder.remedies());
     cluster.fencer().setBroken(target.name(), contact == Contact.LOST && remedy != Remedy.FENCE);
     follow(holder, remedy);
-    retriesFencing = false;
+
     await(
         "recovery by " + remedy + " from: " + holder.describe(),
         () ->
@@ -112,7 +109,7 @@ final class RemedyDrill {
   private void block(Contact contact) {
     if (contact == Contact.LOST) {
       cluster.fencer().setBroken(target.name(), true);
-      retriesFencing = true;
+
       target.powerOff("drill");
     } else if (contact == Contact.LEFT) {
       edit(edit -> edit.meta(RESOURCE, "is-managed", "false"));
@@ -194,7 +191,7 @@ final class RemedyDrill {
     Reply.State state = member().state();
     return state != null
         && state.quorate()
-        && (state.settled() || retriesFencing)
+        && state.settled()
         && state.leader() != null
         && cluster.machine(state.leader()).serves();
   }
