@@ -227,7 +227,7 @@ public final class DeviceFencer {
     String reason = "no fence device can fence '" + request.target() + "'";
     String remedy =
         hasDevices
-            ? "check pcmk_host_list and pcmk_host_map of the stonith resources"
+            ? "check pcmk_host_list and pcmk_host_map of the stonith resources, and that their location constraints allow a connected node"
             : "none is available, and watchdog fencing is disabled, suspended by maintenance mode,"
                 + " or not armed on that node";
     return new FencingResult(Outcome.NO_DEVICE, reason + "; " + remedy, null);

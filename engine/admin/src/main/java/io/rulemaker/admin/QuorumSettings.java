@@ -15,6 +15,7 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -52,10 +53,24 @@ public final class QuorumSettings {
       if (changesTwoNode && twoNode) {
         commit(context, Map.of(TWO_NODE, "true"));
       }
+      if (changesOptions) {
+        warnOfDecidingMember(context);
+      }
       if (!changesOptions && !changesTwoNode) {
         context.note("Nothing to change: the quorum settings are already as requested.");
       }
     };
+  }
+
+  private static void warnOfDecidingMember(ChangeContext context) {
+    Voters voters = voters(context.state());
+    long total = voters.options().votesOf(voters.members());
+    for (String member : voters.members()) {
+      if (voters.members().size() > 2 && 2 * voters.options().votesOf(List.of(member)) > total) {
+        context.warn(
+            member + " has a majority of the votes, so the cluster has no quorum without it.");
+      }
+    }
   }
 
   private static void commit(ChangeContext context, Map<String, String> settings) {

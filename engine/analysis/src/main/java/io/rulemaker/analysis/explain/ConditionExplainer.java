@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -94,6 +95,17 @@ final class ConditionExplainer {
         .sorted()
         .findFirst()
         .map(reason -> reason.isBlank() ? "frozen" : "frozen (" + reason + ")")
+        .orElseGet(() -> describeFailure(cluster, resource));
+  }
+
+  private static String describeFailure(Cluster cluster, Resource resource) {
+    return FencingLimit.of(cluster).withheld().stream()
+        .filter(each -> each.resource() == resource)
+        .findFirst()
+        .map(
+            each ->
+                "blocked, because its %s still fails after %d fencings"
+                    .formatted(each.task(), each.fencings()))
         .orElse("blocked by a failure that requires manual recovery");
   }
 
