@@ -43,6 +43,7 @@ import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.FenceCall;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -188,7 +189,7 @@ class WireFormatTest {
         new Reply.Done("web was moved"),
         new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"),
         new MemberMessage.Hello("web1#3", 65, new ConfigurationVersion(0, 65, 3, 1), "next=1 a#0="),
-        new MemberMessage.VoteRequest(129, new ConfigurationVersion(0, 65, 7, 0)),
+        new MemberMessage.VoteRequest(129, new ConfigurationVersion(0, 65, 7, 0), "web1#1"),
         VOTE,
         new MemberMessage.FetchRequest(129, 3, true, MemberMessage.StatusScope.ALL),
         new MemberMessage.SnapshotProbe(129, 2),
@@ -401,6 +402,7 @@ class WireFormatTest {
             List.of(
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
             List.of(KEY.toString()),
+            List.of(new FenceCall(new Effect.FenceNode(KEY, 4, FENCING), "web2#1")),
             HOLDS,
             new QuorumCounter.Settings(
                 Map.of("web1", 2), false, true, true, "web1", 10_000, true)));

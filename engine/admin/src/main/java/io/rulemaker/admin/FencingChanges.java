@@ -71,8 +71,7 @@ public final class FencingChanges {
         return;
       }
       if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
-        context.note(
-            node + " was the leader: waiting for a new leader, which may repeat the fencing");
+        context.note(node + " was the leader: waiting for the next leader to fence it");
         awaitNewLeader(context, node, recent);
         context.completed(description);
       } else {
@@ -95,16 +94,16 @@ public final class FencingChanges {
   }
 
   /**
-   * Waits for the fencing result in the new leader's history, because the fenced leader cannot
-   * reply.
+   * Waits for the fencing result in the new leader's history, because the old leader has resigned
+   * or is down.
    */
   private static void awaitNewLeader(
       ChangeContext context, String node, Predicate<Reply.Fencing> own) {
-    if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, () -> isFenced(context.state(), own))) {
+    BooleanSupplier begun = () -> context.state().fencings().stream().anyMatch(own);
+    if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, begun) || !awaitPending(context, own)) {
       throw TRY_AGAIN.exception(
-          "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker"
-              + " fence history %1$s'.",
-          node, NEW_LEADER_TIMEOUT_SECONDS);
+          "The new leader has not reported the result of fencing %1$s. See 'rulemaker fence history %1$s'.",
+          node);
     }
   }
 

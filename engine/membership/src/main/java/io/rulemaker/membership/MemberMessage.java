@@ -56,8 +56,10 @@ public sealed interface MemberMessage extends Message {
    * A vote request from a candidate for a term.
    *
    * @param version the version of the candidate's configuration
+   * @param instance the candidate's service instance; null if it is unknown
    */
-  record VoteRequest(long term, ConfigurationVersion version) implements MemberMessage {
+  record VoteRequest(long term, ConfigurationVersion version, @Nullable String instance)
+      implements MemberMessage {
     public VoteRequest {
       Require.term(term, "term");
       Require.present(version, "version");
@@ -124,6 +126,7 @@ public sealed interface MemberMessage extends Message {
    * @param acknowledged the number of its last report known to be acknowledged by a leader
    * @param reports its unacknowledged reports, oldest first
    * @param pendingActions the keys of the actions pending on it
+   * @param fenceCalls the fencings that it is still performing
    * @param holds the resources that may be active on it, after all of its reports
    * @param file the members and the quorum settings in its own file; null until it is upgraded from
    *     0.4
@@ -136,6 +139,7 @@ public sealed interface MemberMessage extends Message {
       long acknowledged,
       List<Report> reports,
       List<String> pendingActions,
+      List<FenceCall> fenceCalls,
       List<Hold> holds,
       @Nullable Settings file)
       implements MemberMessage {
@@ -146,13 +150,23 @@ public sealed interface MemberMessage extends Message {
       }
       reports = Require.all(reports, "reports");
       pendingActions = Require.all(pendingActions, "pendingActions");
+      fenceCalls = fenceCalls == null ? List.of() : Require.all(fenceCalls, "fenceCalls");
       holds = Require.all(holds, "holds");
     }
 
     /** Returns a copy with a repetition of the vote, whose send time is more recent. */
     public FetchResponse withVote(VoteResponse repeated) {
       return new FetchResponse(
-          number, repeated, cib, status, acknowledged, reports, pendingActions, holds, file);
+          number,
+          repeated,
+          cib,
+          status,
+          acknowledged,
+          reports,
+          pendingActions,
+          fenceCalls,
+          holds,
+          file);
     }
 
     /** Returns the number of the sender's last report. */

@@ -26,7 +26,7 @@ class ImplausibleTermTest {
     ConfigurationVersion document = new ConfigurationVersion(0, HUGE, 1, 0);
     sendFromAll(cluster, new MemberMessage.Hello("c#1", HUGE, ConfigurationVersion.OLDEST, null));
     sendFromAll(cluster, new MemberMessage.VoteRejection(1, HUGE, null, "no"));
-    sendFromAll(cluster, new MemberMessage.VoteRequest(1, document));
+    sendFromAll(cluster, new MemberMessage.VoteRequest(1, document, null));
     WitnessVoteResponse answer =
         new WitnessVoteResponse("w", 1, 0, null, HUGE, null, 0, document, null);
     cluster.machines.values().forEach(each -> each.step(new MemberInput.WitnessResponded(answer)));

@@ -78,7 +78,8 @@ class InvariantTest {
     wiped.start();
     cluster.run(ScriptedCluster.LEASE_MS);
 
-    wiped.step(new MemberInput.MessageReceived("a", new MemberMessage.VoteRequest(term, version)));
+    wiped.step(
+        new MemberInput.MessageReceived("a", new MemberMessage.VoteRequest(term, version, null)));
     wiped.step(
         new MemberInput.MessageReceived(
             "a",

@@ -19,7 +19,7 @@ class ManualFencingTest {
   }
 
   @Test
-  void historyOmitsWatchdogWaitThatNewLeaderRepeats() {
+  void leaderIsResetWithOneWatchdogWait() {
     ScriptedCluster cluster = WatchdogClusters.twoWithWitness("a");
     cluster.startAll();
     cluster.run(20_000);
@@ -28,7 +28,7 @@ class ManualFencingTest {
     cluster.run(60_000);
 
     List<Reply.Fencing> history = cluster.machine("b").state().fencings();
-    assertEquals(List.of("the cluster"), history.stream().map(Reply.Fencing::origin).toList());
+    assertEquals(List.of("a client"), history.stream().map(Reply.Fencing::origin).toList());
   }
 
   @Test

@@ -143,7 +143,7 @@ class MissedMessagesTest {
     ConfigurationVersion version = ConfigurationVersion.of(other.disk());
     long term = other.state().term() + 64;
     cluster.partition(List.of("a"), List.of("c"));
-    other.step(new MessageReceived("a", new MemberMessage.VoteRequest(term, version)));
+    other.step(new MessageReceived("a", new MemberMessage.VoteRequest(term, version, null)));
     cluster.run(5);
     other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b", "c")));
     cluster.performed.clear();

@@ -18,7 +18,8 @@ class MissedRestartTest {
     cluster.machine("a").step(new MemberInput.MessageReceived("c", resync));
     cluster.run(100);
     var delivery = cluster.virtual.network().delivery();
-    var request = new MemberMessage.VoteRequest(stored.promised(), ConfigurationVersion.of(stored));
+    var request =
+        new MemberMessage.VoteRequest(stored.promised(), ConfigurationVersion.of(stored), null);
     var heartbeat = delivery.lastMessageOfType(MemberMessage.Heartbeat.class).orElseThrow();
     var status = cluster.statuses.get(cluster.statuses.size() - 1).getValue();
     cluster.machine("c").powerOff();

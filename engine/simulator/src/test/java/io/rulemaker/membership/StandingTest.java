@@ -188,7 +188,7 @@ class StandingTest {
         new Member(
             new MemberSettings("b", "demo", quorum, 1_000, "b-1"), PolicySet.builtIn(), null);
     b.step(new MemberInput.ViewChanged(new ClusterView(1, NODES)), 0);
-    b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION)), 0);
+    b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION, null)), 0);
     b.step(new MemberInput.Stored(1), 0); // The end of its recovery.
     b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =

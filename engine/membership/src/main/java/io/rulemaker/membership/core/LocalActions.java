@@ -7,11 +7,13 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.port.Hold;
+import io.rulemaker.membership.FenceCall;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,10 +31,7 @@ public final class LocalActions {
   private final Set<String> pendingKeys = new HashSet<>();
   private final Holdings holdings = new Holdings();
 
-  /** A fencing, with the recorded instance of its target when it began, if any. */
-  private record Call(FenceNode action, @Nullable String targetInstance) {}
-
-  private final Map<TransitionKey, Call> fencings = new HashMap<>();
+  private final Map<TransitionKey, FenceCall> fencings = new LinkedHashMap<>();
 
   /** The last fencing that this node has completed, by target. */
   private final Map<String, FenceNode> completed = new HashMap<>();
@@ -89,7 +88,7 @@ public final class LocalActions {
   public void fence(FenceNode action, @Nullable Element proposed) {
     if (receive(action)) {
       fencings.put(
-          action.key(), new Call(action, view.recordedInstanceOf(action.request().target())));
+          action.key(), new FenceCall(action, view.recordedInstanceOf(action.request().target())));
       out.add(new MemberOutput.Fence(action, proposed));
     }
   }
@@ -106,12 +105,12 @@ public final class LocalActions {
       pendingKeys.remove(result.key().toString());
       holdings.finish(result);
     }
-    Call call = event instanceof Event.FencingFinished end ? fencings.remove(end.key()) : null;
+    FenceCall call = event instanceof Event.FencingFinished end ? fencings.remove(end.key()) : null;
     if (call == null) {
       return null;
     }
-    completed.put(call.action.request().target(), call.action);
-    return call.targetInstance;
+    completed.put(call.action().request().target(), call.action());
+    return call.targetInstance();
   }
 
   /** Returns the term in which this node was asked for the last fencing, if that had the result. */
@@ -121,20 +120,14 @@ public final class LocalActions {
         .map(FenceNode::term);
   }
 
-  /** Returns whether an earlier term's fencing of a request's target is still running here. */
-  public boolean isRepetition(FenceNode action) {
-    return fencings.values().stream()
-        .map(Call::action)
-        .filter(earlier -> earlier.term() < action.term() && !earlier.request().unfences())
-        .anyMatch(earlier -> earlier.request().target().equals(action.request().target()));
+  /** Returns the fencings and unfencings that this node is performing. */
+  public List<FenceCall> fenceCalls() {
+    return List.copyOf(fencings.values());
   }
 
   /** Returns whether this node is calling a device for an earlier instance than the given one. */
   public boolean isFencingPredecessorOf(String node, String instance, Element cib) {
-    return fencings.values().stream()
-            .filter(call -> call.targetInstance != null && !call.targetInstance.equals(instance))
-            .map(call -> call.action.request())
-            .anyMatch(it -> it.target().equals(node) && !it.unfences())
+    return fencings.values().stream().anyMatch(call -> call.precedes(node, instance))
         && FencingDigest.hasDevices(cib);
   }
 

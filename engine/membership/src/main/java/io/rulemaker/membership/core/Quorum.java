@@ -8,12 +8,14 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
+import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the members and voters of the adopted CIB, and determines whether a set of them forms a
@@ -28,8 +30,8 @@ public final class Quorum {
   /** Whether any adopted CIB has listed this node as a member. */
   private boolean wasMember;
 
-  /** The last term in which this service voted for each candidate. */
-  private final Map<String, Long> votedTerms = new TreeMap<>();
+  /** The last request of each candidate that this service has granted. */
+  private final Map<String, VoteRequest> votes = new TreeMap<>();
 
   public Quorum(LocalNode self, MemberView view, PolicySet rules) {
     this.self = self;
@@ -136,8 +138,8 @@ public final class Quorum {
    * Records a vote. With {@code two_node}, it may give the peer quorum, which a third member that
    * leads next would not know. While there is one, this member therefore waits for its peer again.
    */
-  public void recordVote(String candidate, long term) {
-    votedTerms.put(candidate, term);
+  public void recordVote(String candidate, VoteRequest request) {
+    votes.put(candidate, request);
     if (counter.usesTwoNodeQuorum() && members().all().size() > 2 && counter.canAttest(candidate)) {
       counter.setAllMembersSeen(self.name(), false);
     }
@@ -148,7 +150,14 @@ public final class Quorum {
    * term. With {@code two_node}, one vote ends a candidate's wait for its peer.
    */
   public boolean mayHaveGainedQuorumAlone(String member, long term) {
-    return counter.usesTwoNodeQuorum() && votedTerms.getOrDefault(member, 0L) > term;
+    VoteRequest last = votes.get(member);
+    return counter.usesTwoNodeQuorum() && last != null && last.term() > term;
+  }
+
+  /** Returns whether this member's last vote for a candidate went to the given service instance. */
+  public boolean hasLastVotedFor(String member, @Nullable String instance) {
+    VoteRequest last = votes.get(member);
+    return last != null && instance != null && instance.equals(last.instance());
   }
 
   /** Returns whether the connected members form a quorum. */

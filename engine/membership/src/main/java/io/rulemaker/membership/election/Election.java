@@ -84,7 +84,7 @@ public final class Election {
     Invariant.check(
         term > disk.promised(), "a new term is higher than the last vote", term, disk.promised());
     this.startedMs = self.nowMs();
-    this.request = new VoteRequest(term, disk.version());
+    this.request = new VoteRequest(term, disk.version(), self.instance());
     this.fetcher = new StateFetcher(member);
     this.incumbents = incumbents;
   }

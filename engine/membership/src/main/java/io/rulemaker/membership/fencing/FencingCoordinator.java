@@ -45,6 +45,7 @@ public final class FencingCoordinator {
   private final FencingHistory history;
   private final Quarantine quarantine = new Quarantine();
   private final UnansweredCalls unanswered = new UnansweredCalls();
+  private final InheritedCalls inherited;
   private final RebootedTargets rebooted;
 
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
@@ -59,7 +60,10 @@ public final class FencingCoordinator {
     this.counter = member.quorum().counter();
     this.localActions = member.localActions();
     this.history = new FencingHistory(self, disk, before);
-    this.rebooted = new RebootedTargets(member, running, unanswered, this::isQuarantined);
+    this.inherited = new InheritedCalls(disk);
+    inherited.replace(self.name(), localActions.fenceCalls());
+    this.rebooted =
+        new RebootedTargets(member, running, unanswered, inherited, this::isQuarantined);
   }
 
   /**
@@ -103,12 +107,12 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Returns whether a fencing waits for an unfencing, or for this node's call from an earlier term.
-   * Frequent elections would otherwise queue calls faster than a slow device completes them.
+   * Returns whether a fencing waits for an unfencing, or for a call from an earlier term. Frequent
+   * elections would otherwise queue calls faster than a slow device completes them.
    */
   private boolean isBlocked(PendingFencing fencing) {
     return !fencing.request().unfences()
-        && ((fencing.callsDevices() && localActions.isRepetition(fencing.action))
+        && ((fencing.callsDevices() && inherited.fences(fencing.target()))
             || running.stream()
                 .anyMatch(it -> it.request().unfences() && it.target().equals(fencing.target())));
   }
@@ -265,9 +269,8 @@ public final class FencingCoordinator {
     if (request.unfences()) {
       return request.limitedTo(fencing.remaining);
     }
-    return unanswered.needsLongTimeout(request.target())
-            && self.options(disk.cib()).text("stonith-timeout").isEmpty()
-        ? request.withTimeout(2 * request.timeoutMs())
+    return self.options(disk.cib()).text("stonith-timeout").isEmpty()
+        ? request.withTimeout(unanswered.timeoutFactor(request.target()) * request.timeoutMs())
         : request;
   }
 
@@ -380,12 +383,24 @@ public final class FencingCoordinator {
         .toList();
   }
 
+  /** Returns whether a device or the watchdog is about to take a node down. */
+  public boolean isBeingFenced(String node) {
+    return inherited.fences(node)
+        || running.stream().anyMatch(each -> each.target().equals(node) && each.isUnderWay());
+  }
+
+  /** Returns whether no node is about to be taken down. */
+  public boolean isIdle() {
+    return inherited.isIdle() && running.stream().noneMatch(PendingFencing::isUnderWay);
+  }
+
   /** Returns whether a device may still cut a node off, even if that has since been rebooted. */
   public boolean mayTakeEffect(String node) {
-    return running.stream()
-        .filter(each -> each.target().equals(node) && !each.request().unfences())
-        .filter(each -> each.failure == null)
-        .anyMatch(each -> !each.targetRestarted || each.isWithinTimeout(self.nowMs()));
+    return inherited.fences(node)
+        || running.stream()
+            .filter(each -> each.target().equals(node) && !each.request().unfences())
+            .filter(each -> each.failure == null)
+            .anyMatch(each -> !each.targetRestarted || each.isWithinTimeout(self.nowMs()));
   }
 
   /** Returns the nodes being fenced that may be reset by their watchdogs. */
@@ -402,6 +417,10 @@ public final class FencingCoordinator {
   /** Returns whether a node must not join until its watchdog has reset it. */
   public boolean isQuarantined(String node) {
     return quarantine.excludes(node, watchdogWaits(), self.nowMs());
+  }
+
+  public InheritedCalls inheritedCalls() {
+    return inherited;
   }
 
   public RebootedTargets rebootedTargets() {
@@ -459,6 +478,7 @@ public final class FencingCoordinator {
    * @return the failure events for the fencings that no remaining node can execute
    */
   public List<Event> abandon(String fencer, Collection<String> fencers) {
+    inherited.forget(fencer);
     running.forEach(
         each -> each.noRetry |= each.request().unfences() && fencer.equals(each.fencer));
     running.stream().filter(each -> fencer.equals(each.fencer)).forEach(this::recordUnanswered);

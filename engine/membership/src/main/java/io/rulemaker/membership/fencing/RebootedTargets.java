@@ -1,8 +1,6 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
@@ -18,10 +16,10 @@ import java.util.function.Predicate;
 public final class RebootedTargets {
   private final LocalNode self;
   private final Outbox out;
-  private final Disk disk;
-  private final LocalActions localActions;
+
   private final List<PendingFencing> running;
   private final UnansweredCalls unanswered;
+  private final InheritedCalls inherited;
   private final Predicate<String> quarantined;
 
   /** The nodes that this leader has fenced, and that have not joined since. */
@@ -36,13 +34,14 @@ public final class RebootedTargets {
       MemberContext member,
       List<PendingFencing> running,
       UnansweredCalls unanswered,
+      InheritedCalls inherited,
       Predicate<String> quarantined) {
     this.self = member.self();
     this.out = member.out();
-    this.disk = member.disk();
-    this.localActions = member.localActions();
+
     this.running = running;
     this.unanswered = unanswered;
+    this.inherited = inherited;
     this.quarantined = quarantined;
   }
 
@@ -61,8 +60,7 @@ public final class RebootedTargets {
             .anyMatch(
                 each ->
                     each.precedes(node, instance) && each.callsDevices() && !each.targetRestarted)
-        || (!follows
-            && (abandoned || localActions.isFencingPredecessorOf(node, instance, disk.cib())));
+        || (!follows && (abandoned || inherited.precedes(node, instance)));
   }
 
   /**

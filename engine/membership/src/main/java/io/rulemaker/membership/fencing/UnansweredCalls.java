@@ -19,6 +19,8 @@ final class UnansweredCalls {
   /** One in so many retries gets more time. The others notice a repaired device sooner. */
   private static final int RETRIES_PER_LONG_TIMEOUT = 4;
 
+  private static final int GROWING_TIMEOUTS = 3;
+
   private static final class Target {
     @Nullable String instance;
     long untilMs;
@@ -75,9 +77,17 @@ final class UnansweredCalls {
     return find(node).map(target -> Math.max(target.untilMs, earliestMs)).orElse(earliestMs);
   }
 
-  /** Returns whether the next call should get more time, in case the device is only slow. */
-  boolean needsLongTimeout(String node) {
-    return find(node).filter(it -> it.timeouts % RETRIES_PER_LONG_TIMEOUT == 1).isPresent();
+  /**
+   * Returns by how much to multiply the timeout of the next call, in case the device is only slow.
+   * The factor grows at first. A device that never answers then gets short calls again.
+   */
+  int timeoutFactor(String node) {
+    int timeouts = find(node).map(target -> target.timeouts).orElse(0);
+    int longCalls = timeouts / RETRIES_PER_LONG_TIMEOUT;
+    if (timeouts % RETRIES_PER_LONG_TIMEOUT != 1) {
+      return 1;
+    }
+    return longCalls < GROWING_TIMEOUTS ? 2 << longCalls : 2;
   }
 
   private Optional<Target> find(String node) {

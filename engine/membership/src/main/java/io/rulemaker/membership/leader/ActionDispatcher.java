@@ -64,6 +64,7 @@ final class ActionDispatcher {
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final FencingPrecedence precedence;
+  private final Succession succession;
   private final Map<PerformOperation, Long> sentMs = new LinkedHashMap<>();
   private final Reservations reservations;
   private final List<Event> results = new ArrayList<>();
@@ -88,6 +89,7 @@ final class ActionDispatcher {
     this.fencings = leader.fencings();
     this.promises = leader.promises();
     this.precedence = leader.precedence();
+    this.succession = new Succession(leader);
   }
 
   /** Reports an action as refused, without retrying it when a holder is released. */
@@ -127,10 +129,10 @@ final class ActionDispatcher {
         && (!term.quorate() || isListed(action));
   }
 
-  /** Returns whether an action needs the standing that a pending fencing has taken away. */
+  /** Returns whether an action would activate a resource on a node that is about to go down. */
   private boolean awaitsFencing(PerformOperation action) {
     return action.request().activates()
-        && nodesOf(action).stream().anyMatch(fencings.watchdogTargets()::contains);
+        && nodesOf(action).stream().anyMatch(fencings::isBeingFenced);
   }
 
   /** Returns the node of an action, and the target if it is a live migration. */
@@ -395,8 +397,7 @@ final class ActionDispatcher {
         && (registry.isRecorded(target) || !guard.holds(target).isEmpty())) {
       // A quorum may have fenced this incarnation, and recovered its resources elsewhere.
       skip(action, Outcome.HELD, target + " is not unfenced without quorum, unless it is rebooted");
-
-    } else {
+    } else if (unfences || !succession.handsOver(target, null)) {
       Invariant.check(
           !term.guard().isLeaseInDoubt(), "only a leader with a valid lease begins a fencing");
       FencingRequest request =

@@ -10,6 +10,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -33,6 +34,7 @@ public final class ControlLoop {
   private final ReconnectPause pause;
   private final ActionDispatcher dispatcher;
   private final Replication replication;
+  private final FencingCoordinator fencings;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
   private final MembershipUpdater membership;
@@ -51,6 +53,7 @@ public final class ControlLoop {
     this.pause = new ReconnectPause(leader);
     this.dispatcher = dispatcher;
     this.replication = replication;
+    this.fencings = leader.fencings();
     this.registry = leader.registry();
     this.promises = leader.promises();
     this.membership = new MembershipUpdater(leader, dispatcher, replication, memberChanges);
@@ -150,11 +153,11 @@ public final class ControlLoop {
   }
 
   /**
-   * Returns whether the controller is idle, the status is complete, and every pending configuration
-   * change, if any, is blocked.
+   * Returns whether the controller is idle, no node is being fenced, the status is complete, and
+   * every pending configuration change, if any, is blocked.
    */
   public boolean isSettled() {
-    return control.isIdle() && replication.isSettled() && holders.isReported();
+    return control.isIdle() && fencings.isIdle() && replication.isSettled() && holders.isReported();
   }
 
   /**

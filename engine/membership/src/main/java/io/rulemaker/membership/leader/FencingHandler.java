@@ -46,6 +46,7 @@ final class FencingHandler {
   private final ActionDispatcher dispatcher;
   private final ControlLoop loop;
   private final Partition partition;
+  private final Succession succession;
   private final NodeRegistry registry;
   private final LeaderController control;
 
@@ -64,6 +65,7 @@ final class FencingHandler {
     this.dispatcher = dispatcher;
     this.loop = loop;
     this.partition = partition;
+    this.succession = new Succession(leader);
     this.registry = leader.registry();
     this.control = leader.control();
   }
@@ -127,8 +129,10 @@ final class FencingHandler {
     if (control.mayUnfence() || view.executors().contains(target) || event.result().byWatchdog()) {
       return false;
     }
-    if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target) && mayHaveVotedSince(event)) {
-      // The target may have rebooted and gained quorum from a vote, without naming its instance.
+    if (quorum.counter().usesTwoNodeQuorum()
+        && view.isMember(target)
+        && mayHaveVotedSince(event, targetInstance)) {
+      // The target may have rebooted and gained quorum from a vote, without being recorded.
 
       return false;
     }
@@ -136,12 +140,18 @@ final class FencingHandler {
     return admitted == null || admitted.equals(targetInstance);
   }
 
-  /** Only the other voter can rule out a vote for the target, and only for its own fencing. */
-  private boolean mayHaveVotedSince(FencingFinished event) {
+  /**
+   * Only the other voter can rule out a vote for a later instance, and only for its own fencing.
+   */
+  private boolean mayHaveVotedSince(FencingFinished event, @Nullable String targetInstance) {
+    String target = event.request().target();
     return !quorum.counter().canAttest(self.name())
         || localActions
             .termOf(event)
-            .map(since -> quorum.mayHaveGainedQuorumAlone(event.request().target(), since))
+            .map(
+                since ->
+                    quorum.mayHaveGainedQuorumAlone(target, since)
+                        && !quorum.hasLastVotedFor(target, targetInstance))
             .orElse(true);
   }
 
@@ -216,6 +226,9 @@ final class FencingHandler {
 
   void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
+    if (!request.action().equals("on") && succession.handsOver(node, request)) {
+      return; // The client is told of the resignation, and follows the history of the next leader.
+    }
     fencings.begin(
         dispatcher.unscheduledFencing(node, request.action()),
         request.tag() == null ? "a client" : "client '" + request.tag() + "'",

@@ -74,6 +74,7 @@ public final class Partition {
     }
     term.followers().add(node, state.vote(), Followers.LONG_AGO_MS);
     term.snapshots().forget(node);
+    fencings.inheritedCalls().replace(node, state.fenceCalls());
     registry.admit(node, state);
     files.add(node, state);
     quorum.counter().setAllMembersSeen(node, state.vote().allMembersSeen());

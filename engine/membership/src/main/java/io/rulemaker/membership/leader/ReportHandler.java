@@ -10,6 +10,7 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.core.AlertSource;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.InheritedCalls;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
@@ -40,6 +41,7 @@ public final class ReportHandler {
   private final StatusPublisher publisher;
   private final LeaderController control;
   private final ExclusionGuard guard;
+  private final InheritedCalls inheritedCalls;
   private final ExecutorQuota quota;
   private final ControlLoop loop;
   private final Acknowledgements acknowledgements;
@@ -60,6 +62,7 @@ public final class ReportHandler {
     this.control = leader.control();
     this.quota = new ExecutorQuota(control);
     this.guard = leader.registry().guard();
+    this.inheritedCalls = leader.fencings().inheritedCalls();
     this.loop = loop;
     this.acknowledgements = acknowledgements;
     this.fencingResults = fencingResults;
@@ -166,6 +169,9 @@ public final class ReportHandler {
       alerts.operation(report.event());
     }
     guard.recordReport(node, report);
+    if (report.event() instanceof FencingFinished result) {
+      inheritedCalls.finish(node, result);
+    }
     return !(report.event() instanceof OperationFinished done)
         || loop.reservations().handleResult(done);
   }

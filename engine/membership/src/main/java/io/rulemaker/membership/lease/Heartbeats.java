@@ -164,7 +164,7 @@ public final class Heartbeats {
     long lastMs = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (self.nowMs() - lastMs >= self.leaseMs() / 4 || self.nowMs() < lastMs) {
       voteRequestedAtMs.put(node, self.nowMs());
-      out.send(node, new VoteRequest(term, committed.version()));
+      out.send(node, new VoteRequest(term, committed.version(), self.instance()));
     }
   }
 

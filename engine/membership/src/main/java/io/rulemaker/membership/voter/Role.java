@@ -13,6 +13,7 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Handover;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -34,6 +35,7 @@ final class Role {
   private final Disk disk;
   private final MemberView view;
   private final ReconnectGrace grace;
+  private final Handover handover;
   private final QuorumState state;
   private final ClientRequests requests;
   private final VoteRequestHandler votes;
@@ -55,6 +57,7 @@ final class Role {
     this.disk = member.disk();
     this.view = member.view();
     this.grace = member.grace();
+    this.handover = member.handover();
     this.state = state;
     this.requests = member.requests();
     this.votes = new VoteRequestHandler(member, state, elections.candidacy().timer());
@@ -78,13 +81,29 @@ final class Role {
     state.ifLeading(leader -> leader.term().checkLease());
   }
 
-  /** Lets this member exit once it is fenced, and a leader once it has finished leaving. */
+  /**
+   * Lets this member exit once it is fenced, and a leader once it has finished leaving. A leader
+   * that must be fenced resigns.
+   */
   void finishStep() {
     Leadership leader = state.leadership();
     if (view.isSelfFenced() && !stepDown.isStopped()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
       stepDown.stopGracefully(leader.isLeaveCommitted(), "");
+    } else if (handover.pollResignation()) {
+      campaigner.abandonElection();
+      stepDown.resign("this node must be fenced");
+    } else if (leader != null || state.follower() != null) {
+      handover.pollRequest(self.nowMs()).ifPresent(this::submitAgain);
+    }
+  }
+
+  /** Passes a command that this member has accepted as leader to the next leader. */
+  private void submitAgain(Command command) {
+    state.ifLeading(leader -> leader.commands().handle(command, reply -> {}));
+    if (state.follower() != null) {
+      out.send(state.follower().leader(), new MemberMessage.ForwardRequest(-1, command));
     }
   }
 

@@ -144,7 +144,7 @@ final class VoteRequestHandler {
     Invariant.check(
         state.current() instanceof Voted voted && voted.candidate().equals(candidate),
         "a member stops leading, campaigning and following before it votes");
-    quorum.recordVote(candidate, request.term());
+    quorum.recordVote(candidate, request);
     if (request.term() == disk.durable().promised()) {
       out.send(candidate, response(request.term()));
       return;
@@ -201,6 +201,7 @@ final class VoteRequestHandler {
             localReports.acknowledged(),
             localReports.unacknowledged(),
             localActions.pendingKeys(),
+            localActions.fenceCalls(),
             localActions.holdings().all(),
             self.settings().quorum()));
   }

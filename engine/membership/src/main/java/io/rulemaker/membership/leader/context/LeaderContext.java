@@ -45,6 +45,8 @@ public record LeaderContext(
     Takeover start = new Takeover(member, won);
     CommittedCib committed = new CommittedCib(start.document());
     FencingCoordinator fencings = new FencingCoordinator(member, start.before().fencings());
+    won.votes()
+        .forEach((node, state) -> fencings.inheritedCalls().replace(node, state.fenceCalls()));
     Followers followers = new Followers(self);
     won.votes().forEach((node, state) -> followers.add(node, state.vote(), won.startedMs()));
     List<String> late = new ArrayList<>(member.view().others());
