@@ -81,7 +81,8 @@ record Unfencer(DeviceActions actions, DeviceTargets targets) {
         .thenApply(
             on ->
                 new FencingResult(
-                    on.succeeded() ? Outcome.DONE : Outcome.FAILED, on.reason(), device.id()));
+                        on.succeeded() ? Outcome.DONE : Outcome.FAILED, on.reason(), device.id())
+                    .orUnanswered(on.timedOut()));
   }
 
   private static FencingResult summary(List<FenceDevice> devices, List<FencingResult> results) {
@@ -96,6 +97,11 @@ record Unfencer(DeviceActions actions, DeviceTargets targets) {
     }
     return failure == null
         ? new FencingResult(Outcome.DONE, "", DeviceSequence.names(devices))
-        : new FencingResult(failure.outcome(), failure.reason(), failure.device(), remaining);
+        : new FencingResult(
+            failure.outcome(),
+            failure.reason(),
+            failure.device(),
+            remaining,
+            results.stream().anyMatch(FencingResult::unanswered));
   }
 }

@@ -50,12 +50,13 @@ class FenceRaceGuardTest {
           0      | primitive a stonith:fence_power params off=1
           190000 | primitive a stonith:fence_power params pcmk_reboot_timeout=120s
           0      | primitive a stonith:fence_power params pcmk_delay_base=n1:5s
-          0      | primitive a stonith:fence_power params delay=5
+          100000 | primitive a stonith:fence_power params delay=5
+          0      | primitive a stonith:fence_power params delay=5;primitive b stonith:fence_power
           100000 | primitive a stonith:fence_power params delay=0 pcmk_delay_max=0
           190000 | primitive a stonith:fence_power params off=1;primitive b stonith:fence_power;fencing_topology a,b
           0      | primitive a stonith:fence_power params off=1;primitive b stonith:fence_power;fencing_topology a b
           """)
-  void waitsUnlessPeerIsOffOrUserHasConfiguredDelay(long expectedMs, String devices) {
+  void waitsUnlessPeerIsOffOrConfiguredDelaysDiffer(long expectedMs, String devices) {
     fence(devices);
 
     assertEquals(expectedMs, waitedMs);

@@ -62,6 +62,41 @@ class FencingAcrossLeadersTest {
     assertEquals(Set.of(survivor), cluster.nodesOf("db"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"a, b", "b, a"})
+  void storageFencingOfAReconnectedPeerIsNotRepeated(String survivor, String target)
+      throws CibException {
+    String devices =
+        STORAGE.replace("power", "disks") + "\n" + POWER + "\nfencing_topology disks,power";
+    ScriptedCluster cluster = start(devices + "\nlocation home db 100: " + survivor, "a", "b");
+    cluster.fencingMs = 5_000;
+
+    cluster.partition(List.of("a"), List.of("b"));
+    cluster.run(3_000);
+    cluster.heal();
+    cluster.run(300_000);
+
+    assertEquals(1, fencingsOf(cluster, target));
+  }
+
+  @Test
+  void targetThatRejoinsDuringASlowCallIsNotFencedByAnother() throws CibException {
+    ScriptedCluster cluster = start(POWER + "\nlocation home db 100: a", "a", "b", "c");
+    cluster.fencingMs = 80_000;
+
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(8_000);
+    cluster.heal();
+    cluster.run(400_000);
+
+    assertEquals(
+        List.of("done"),
+        cluster.machine("b").state().fencings().stream()
+            .map(Reply.Fencing::outcome)
+            .filter(it -> !it.equals("failed"))
+            .toList());
+  }
+
   /** Only c can use the device for d, so its call outlasts the leader. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -101,7 +136,7 @@ class FencingAcrossLeadersTest {
     cluster.detectionMs = 10_000;
 
     cluster.machine(client).ask(new Command.FenceNow("a", "off", "drill"));
-    cluster.run(2_800);
+    cluster.run(4_000);
 
     assertEquals(1, cluster.nodesOf("db").size());
     assertFalse(cluster.nodesOf("db").contains("a"));

@@ -261,7 +261,7 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
         assertEquals(
             """
             Fencing n2 (reboot): waiting for the result
-            n2 was the leader: waiting for a new leader, which may repeat the fencing
+            n2 was the leader: waiting for the next leader to fence it
             Fenced n2 (reboot)
             """,
             ok("fence", "node", "n2"));

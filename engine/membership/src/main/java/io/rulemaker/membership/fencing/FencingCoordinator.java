@@ -265,12 +265,12 @@ public final class FencingCoordinator {
 
   /** Returns the request for the next fencer. A timeout that the user has set is never extended. */
   private FencingRequest nextRequest(PendingFencing fencing) {
-    FencingRequest request = fencing.request();
-    if (request.unfences()) {
-      return request.limitedTo(fencing.remaining);
-    }
+    FencingRequest request =
+        fencing.request().unfences()
+            ? fencing.request().limitedTo(fencing.remaining)
+            : fencing.request();
     return self.options(disk.cib()).text("stonith-timeout").isEmpty()
-        ? request.withTimeout(unanswered.timeoutFactor(request.target()) * request.timeoutMs())
+        ? request.withTimeout(unanswered.timeoutFactor(request) * request.timeoutMs())
         : request;
   }
 
@@ -346,6 +346,8 @@ public final class FencingCoordinator {
       }
       cancelHeadStart(request.target());
 
+    } else if (request.unfences() && result.succeeded()) {
+      unanswered.recordUnfenced(request.target());
     } else if (!request.unfences() && !fencing.targetRestarted) {
       lastFailed.put(request.target(), request.withPrecedence(null));
     }
@@ -353,7 +355,9 @@ public final class FencingCoordinator {
   }
 
   private void recordUnanswered(PendingFencing fencing) {
-    if (!fencing.request().unfences() && fencing.callsDevices()) {
+    if (fencing.request().unfences()) {
+      unanswered.addUnfencing(fencing.target());
+    } else if (fencing.callsDevices()) {
       unanswered.add(fencing, self.nowMs());
     }
   }
@@ -387,6 +391,13 @@ public final class FencingCoordinator {
   public boolean isBeingFenced(String node) {
     return inherited.fences(node)
         || running.stream().anyMatch(each -> each.target().equals(node) && each.isUnderWay());
+  }
+
+  /** Returns whether this leader has called a device for a node, without giving it a head start. */
+  public boolean hasCalledDeviceFor(String node) {
+    return running.stream()
+        .filter(each -> each.target().equals(node) && each.isUnderWay() && each.fencer != null)
+        .anyMatch(each -> each.callsDevices() && each.request().precedence() == null);
   }
 
   /** Returns whether no node is about to be taken down. */

@@ -177,9 +177,13 @@ public final class PendingFencing {
     return nowMs - startedMs < request().timeoutMs();
   }
 
-  /** Returns whether a new request would only repeat this fencing, because nothing has changed. */
+  /**
+   * Returns whether a new request would only repeat this fencing. If the same instance has
+   * connected since, the success of a device still proves that it is down, but a watchdog wait does
+   * not.
+   */
   boolean isRepeatedBy(FencingRequest other, Element storedNow) {
-    return !outdated
+    return (!outdated || (isUnderWay() && !waitsForWatchdog()))
         && !(other.unfences() && noRetry)
         && other.watchdogMs() == request().watchdogMs()
         && FencingDigest.of(stored).equals(FencingDigest.of(storedNow));

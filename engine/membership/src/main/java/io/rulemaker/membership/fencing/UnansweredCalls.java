@@ -1,5 +1,6 @@
 package io.rulemaker.membership.fencing;
 
+import io.rulemaker.controller.port.FencingRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ final class UnansweredCalls {
 
   private final Map<String, Target> targets = new HashMap<>();
 
+  /** The number of unfencings in a row that had no answer, by node. */
+  private final Map<String, Integer> unfencings = new HashMap<>();
+
   /** Records that the current fencer of a fencing has abandoned a call. */
   void add(PendingFencing fencing, long nowMs) {
     targets.values().removeIf(target -> nowMs - target.untilMs > REPETITION_MS);
@@ -42,6 +46,14 @@ final class UnansweredCalls {
     target.instance = fencing.targetInstance;
     target.untilMs = nowMs + (fencing.request().timeoutMs() << target.doublings);
     target.timeouts++;
+  }
+
+  void addUnfencing(String node) {
+    unfencings.merge(node, 1, Integer::sum);
+  }
+
+  void recordUnfenced(String node) {
+    unfencings.remove(node);
   }
 
   /** Records that a device has answered in time, so that its delay needs no longer exclusion. */
@@ -81,8 +93,11 @@ final class UnansweredCalls {
    * Returns by how much to multiply the timeout of the next call, in case the device is only slow.
    * The factor grows at first. A device that never answers then gets short calls again.
    */
-  int timeoutFactor(String node) {
-    int timeouts = find(node).map(target -> target.timeouts).orElse(0);
+  int timeoutFactor(FencingRequest request) {
+    int timeouts =
+        request.unfences()
+            ? unfencings.getOrDefault(request.target(), 0)
+            : find(request.target()).map(target -> target.timeouts).orElse(0);
     int longCalls = timeouts / RETRIES_PER_LONG_TIMEOUT;
     if (timeouts % RETRIES_PER_LONG_TIMEOUT != 1) {
       return 1;

@@ -295,6 +295,15 @@ public record Leadership(
     return loop.membership().isLeaveCommitted(member().self().name());
   }
 
+  /**
+   * Returns whether to resign in favor of another leader. With {@code two_node}, a leader first
+   * completes its fencing of that one, whose result it could not rely on afterwards.
+   */
+  public boolean yieldsTo(String rival, MemberMessage.Heartbeat heartbeat) {
+    return term().isOutrankedBy(heartbeat)
+        && !(term().hasConfirmedQuorum() && fencings().hasCalledDeviceFor(rival));
+  }
+
   public void announceResignation(String reason) {
     member()
         .out()

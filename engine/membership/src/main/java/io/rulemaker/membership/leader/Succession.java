@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines whether a leader that must be fenced lets another member do that. */
 record Succession(MemberContext member, Term term, LeaderController control) {
+  /** Only causes a step, at whose end the leader resigns. */
+  private static final String TIMER = "handover";
+
   Succession(LeaderContext leader) {
     this(leader.member(), leader.term(), leader.control());
   }
@@ -21,11 +24,16 @@ record Succession(MemberContext member, Term term, LeaderController control) {
    * Returns whether it has, in which case the fencing must not begin.
    */
   boolean handsOver(String target, @Nullable FenceNow command) {
-    return target.equals(member.self().name())
-        && term.hasConfirmedQuorum()
-        && NodeState.unwritable(control.cib(), term.followers().names()).isEmpty()
-        && term.followers().others().stream().anyMatch(this::canLead)
-        && member.handover().tryBegin(command, member.self().nowMs());
+    boolean begun =
+        target.equals(member.self().name())
+            && term.hasConfirmedQuorum()
+            && NodeState.unwritable(control.cib(), term.followers().names()).isEmpty()
+            && term.followers().others().stream().anyMatch(this::canLead)
+            && member.handover().tryBegin(command, member.self().nowMs());
+    if (begun) {
+      member.out().timer(TIMER, Handover.DELAY_MS);
+    }
+    return begun;
   }
 
   private boolean canLead(String follower) {

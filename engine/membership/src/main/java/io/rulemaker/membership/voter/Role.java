@@ -87,11 +87,15 @@ final class Role {
    */
   void finishStep() {
     Leadership leader = state.leadership();
+    if (leader == null) {
+      handover.end();
+    }
     if (view.isSelfFenced() && !stepDown.isStopped()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
       stepDown.stopGracefully(leader.isLeaveCommitted(), "");
-    } else if (handover.pollResignation()) {
+    } else if (handover.isDue(self.nowMs())) {
+      handover.end();
       campaigner.abandonElection();
       stepDown.resign("this node must be fenced");
     } else if (leader != null || state.follower() != null) {
@@ -180,7 +184,7 @@ final class Role {
   void handleHeartbeat(String sender, Heartbeat heartbeat) {
     votes.recordHeartbeat(sender, heartbeat);
     if (state.leadership() != null) {
-      if (state.leadership().term().isOutrankedBy(heartbeat)) {
+      if (state.leadership().yieldsTo(sender, heartbeat)) {
         // Abandon any election, or pending vote requests would make the two leaders keep deposing
         // each other.
         campaigner.abandonElection();

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest.Precedence;
 import io.rulemaker.controller.port.Hold;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the member with more to lose win the fence race between two members that both act without
- * the other. That is the one with more promoted instances, or else with more active resources.
+ * the other. That is the one without a blocked resource, or else with more promoted instances, or
+ * else with more active resources.
  */
 public record FencingPrecedence(
     MemberContext member,
@@ -42,12 +44,19 @@ public record FencingPrecedence(
     }
     if (term.followers().respondedSince(self.nowMs() - self.leaseMs()).contains(peer)) {
       Comparator<String> stakes =
-          Comparator.<String>comparingLong(
-                  node -> guard.holds(node).stream().filter(Hold::promoted).count())
+          Comparator.<String, Boolean>comparing(node -> !isBlocked(node))
+              .thenComparingLong(node -> guard.holds(node).stream().filter(Hold::promoted).count())
               .thenComparingInt(node -> guard.holds(node).size())
               .thenComparing(Comparator.reverseOrder());
       survivor.choose(Collections.max(List.of(self.name(), peer), stakes), self.nowMs());
     }
+  }
+
+  /** Returns whether a resource is down until a node is fenced or repaired. */
+  private boolean isBlocked(String node) {
+    TransitionPlan plan = control.controller().decision();
+    ObservedNode observed = plan == null ? null : plan.node(node);
+    return observed != null && observed.blocked();
   }
 
   /** Returns the head start that a target gets; null if this leader fences it at once. */
