@@ -14,6 +14,7 @@ import io.rulemaker.harness.sim.InputFuzzer;
 import io.rulemaker.harness.sim.InterleavingExplorer;
 import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
 import io.rulemaker.harness.sim.LivenessRun;
+import io.rulemaker.harness.sim.PlanRun;
 import io.rulemaker.harness.sim.SimulationRun;
 import io.rulemaker.harness.sim.SimulationVerdict;
 import io.rulemaker.harness.sim.SoakRun;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -212,7 +214,13 @@ final class TryCommand extends HarnessCommand {
               description =
                   "Inject only disturbances that loss-detection must tolerate, and check that"
                       + " nothing is stopped, moved, fenced or reset.")
-          boolean disturbances)
+          boolean disturbances,
+      @Option(
+              names = "--plans",
+              description =
+                  "Overlap slow operations with changes, crashes and elections, and check the agents' calls"
+                      + " against the constraints and a dry run.")
+          boolean plans)
       throws CommandFailure {
     checks.atLeast(1, "--count");
     if (liveness && witness) {
@@ -220,8 +228,17 @@ final class TryCommand extends HarnessCommand {
           ExitCodes.USAGE,
           "--witness cannot be combined with --liveness, which includes clusters with a witness.");
     }
-    if (liveness && disturbances) {
-      throw new CommandFailure(ExitCodes.USAGE, "Specify either --liveness or --disturbances.");
+    if (Stream.of(liveness, disturbances, plans).filter(Boolean::booleanValue).count() > 1) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Specify only one of --liveness, --disturbances and --plans.");
+    }
+    if (plans && (witness || executors || bus != null || fenceSpeed != null)) {
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "--plans generates its own clusters; omit --witness, --executors, --bus and --fence-speed.");
+    }
+    if (plans) {
+      return simulate(seeds, PlanRun::run);
     }
     ClusterShape shape = new ClusterShape(witness, executors, bus, fenceSpeed);
     if (disturbances) {

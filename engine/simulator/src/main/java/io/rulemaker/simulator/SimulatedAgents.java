@@ -40,6 +40,9 @@ public final class SimulatedAgents implements AgentRunner {
     public int failures;
     public int hangs;
 
+    /** Whether the agents set their promotion scores when their role changes. */
+    public boolean setsScores = true;
+
     /** Returns how much longer than usual an operation takes, in ms. */
     public ToLongFunction<OperationRequest> extraMs = request -> 0;
   }
@@ -129,7 +132,9 @@ public final class SimulatedAgents implements AgentRunner {
    * permanent score is left alone, because a transient one would hide it.
    */
   private void updatePromotionScore(OperationRequest request, int exitCode) {
-    if (!request.meta().containsKey("promoted_max") || !machine.serves()) {
+    if (!cluster.faultRates().setsScores
+        || !request.meta().containsKey("promoted_max")
+        || !machine.serves()) {
       return;
     }
     String name = "master-" + request.resource();

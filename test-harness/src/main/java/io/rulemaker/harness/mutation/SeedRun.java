@@ -3,6 +3,7 @@ package io.rulemaker.harness.mutation;
 import io.rulemaker.harness.sim.ClusterShape;
 import io.rulemaker.harness.sim.DisturbanceRun;
 import io.rulemaker.harness.sim.LivenessRun;
+import io.rulemaker.harness.sim.PlanRun;
 import io.rulemaker.harness.sim.SimulationRun;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,6 +26,7 @@ public record SeedRun(long seed, String run, boolean witness, boolean executors,
     return switch (run) {
       case "liveness" -> LivenessRun.run(seed, shape, trace).problem();
       case "disturbances" -> DisturbanceRun.run(seed, shape, trace).problem();
+      case "plans" -> PlanRun.run(seed, trace).problem();
       default -> SimulationRun.run(seed, shape, trace).problem();
     };
   }

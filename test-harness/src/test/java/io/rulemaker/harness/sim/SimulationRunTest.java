@@ -29,6 +29,13 @@ class SimulationRunTest {
     assertOnlyListedSeedsFail(2, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
     assertOnlyListedSeedsFail(3, seed -> LivenessRun.run(seed, null));
     assertOnlyListedSeedsFail(5, seed -> DisturbanceRun.run(seed, ClusterShape.ANY, null));
+    assertOnlyListedSeedsFail(5, seed -> PlanRun.run(seed, null));
+  }
+
+  @Test
+  @Tag("system")
+  void agentsReceiveTheCallsThatConstraintsAndDryRunsPromise() throws YamlException {
+    assertOnlyListedSeedsFail(COUNT / 10, seed -> PlanRun.run(seed, null));
   }
 
   @Test
