@@ -53,23 +53,23 @@
   test: io.rulemaker.controller.CleanUpTest#promotesNoInstanceUntilThePreviouslyPromotedOneIsProbed
   edits:
     - class: io.rulemaker.controller.ExtraOrderings
-      find: 'related.filter(GraphAction::isProbe).toList()'
-      replace: 'List.of()'
+      find: 'graph.require(probe, promotion)'
+      replace: '{}'
     - class: io.rulemaker.membership.leader.registry.ExclusionGuard
       find: 'promoted.size() < limit(request, "promoted_max")'
       replace: 'true'
 
 - name: history-deleted-before-stop
   safeguard: >-
-    A history is deleted only after the resource has stopped (the same check in ActionStarter masks
+    A history is deleted only after the resource has stopped (the same check in RedundantActions masks
     this, and is also removed).
   section: action-dispatch
   edits:
     - class: io.rulemaker.controller.ExtraOrderings
-      find: '|| action.is(Task.DELETE)'
-      replace: ''
-    - class: io.rulemaker.controller.ActionStarter
-      find: '|| erasesActiveHistory(action)'
+      find: 'graph.require(stop, deletion)'
+      replace: '{}'
+    - class: io.rulemaker.controller.RedundantActions
+      find: '|| erasesActiveHistory(deletion)'
       replace: ''
 
 - name: dispatch-to-unregistered-node
@@ -188,3 +188,43 @@
     - class: io.rulemaker.agents.StartedResources
       find: 'TASKS_USING_START_PARAMETERS.contains(requested.type()) ||'
       replace: ''
+
+- name: promotable-instances-independent
+  safeguard: The instances of a promotable clone wait for each other.
+  section: action-dispatch
+  run: plans
+  test: io.rulemaker.membership.PromotionOrderTest#promotionWaitsForTheStartOfAnotherInstance
+  edits:
+    - class: io.rulemaker.controller.Dependencies
+      find: '|| clone.config.promotable()'
+      replace: ''
+
+- name: running-action-keeps-no-capacity
+  safeguard: A running action keeps the capacity of its resource.
+  section: action-dispatch
+  run: plans
+  test: io.rulemaker.membership.RunningActionsTest#keepsAServiceRunningWhileItsTargetHasNoCapacity
+  edits:
+    - class: io.rulemaker.controller.WaitingActions
+      find: 'holdForCapacity(running);'
+      replace: ''
+
+- name: service-stops-while-start-waits
+  safeguard: A healthy service keeps running while its start waits.
+  section: action-dispatch
+  run: plans
+  test: io.rulemaker.membership.RunningActionsTest#keepsAServiceRunningWhileItsTargetHasNoCapacity
+  edits:
+    - class: io.rulemaker.controller.WaitingActions
+      find: 'holdPreparations(action, running);'
+      replace: ''
+
+- name: host-fenced-under-escaping-guest
+  safeguard: A connected host is fenced only after its guests have left.
+  section: action-dispatch
+  run: plans
+  test: io.rulemaker.membership.HeldActionsTest#hostIsFencedOnlyAfterItsGuestHasLeft
+  edits:
+    - class: io.rulemaker.controller.WaitingActions
+      find: 'serial || escapes.test(each)'
+      replace: 'serial'

@@ -67,3 +67,21 @@
     - class: io.rulemaker.membership.leader.registry.NodeRegistry
       find: 'change(node, NodeRecord::confirmedDown);'
       replace: 'recordLeft(node, List.of());'
+
+- name: probe-releases-reservation
+  safeguard: A probe does not release the target of a running migration.
+  section: live-migration
+  test: io.rulemaker.membership.MigrationReservationTest#probeBeforeTheArrivalDoesNotReleaseTheTarget
+  edits:
+    - class: io.rulemaker.controller.port.Hold
+      find: '|| request.meta().containsKey(OperationRequest.AWAITS_MIGRATION)'
+      replace: ''
+
+- name: restart-outlasts-loss
+  safeguard: The loss of a node ends the exception for a restart in place.
+  section: mutual-exclusion
+  test: io.rulemaker.membership.RestartInPlaceTest#endsWhenAnotherNodeIsLost
+  edits:
+    - class: io.rulemaker.membership.leader.registry.ExclusionGuard
+      find: 'restartable.clear();'
+      replace: ''

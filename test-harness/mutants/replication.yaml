@@ -60,3 +60,12 @@
     - class: io.rulemaker.membership.leader.HeartbeatResponseHandler
       find: 'isDocumentComplete() && term.hasQuorumRespondedSinceJoin(node)'
       replace: 'true'
+
+- name: commit-misses-a-quorum
+  safeguard: A commit without the unwritable members is stored in every quorum.
+  section: unwritable-members
+  test: io.rulemaker.membership.UnwritableMemberTest#oneOfThreeDisksCommitsNothing
+  edits:
+    - class: io.rulemaker.membership.leader.replication.WriteQuorum
+      find: '!unwritable.isEmpty() && isInEveryQuorum(votes)'
+      replace: '!unwritable.isEmpty()'

@@ -12,12 +12,12 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.recording.RecordingHeader;
 import io.rulemaker.scenarios.recording.RecordingWriter;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -62,7 +62,7 @@ class ReplayRecordingTest {
   void record() throws Exception {
     Controller controller =
         new Controller(
-            new Scheduler(PolicySet.builtIn())::schedule,
+            new Planner(PolicySet.builtIn()),
             PolicySet.builtIn(),
             new Controller.Identity("u", "n1", 64),
             CibReader.parse(CIB, "a test"));

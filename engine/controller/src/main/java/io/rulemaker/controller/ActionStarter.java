@@ -8,12 +8,10 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.SetTimer;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.HistoryEntry;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.transition.GraphAction;
-import java.util.Comparator;
 import java.util.List;
 
 /** Starts the actions of a transition (L-13) by dispatching them or by updating the CIB. */
@@ -48,9 +46,7 @@ final class ActionStarter {
       return;
     }
     if (action.isResourceOperation()) {
-      if (isObsolete(action) || erasesActiveHistory(action) || repeatsDemotion(action)) {
-        transition.run().confirm(action.id());
-      } else if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
+      if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
         // Fail the notification at once, because a lost node would never respond. This case arises
         // because an aborted transition still sends its notifications.
         transition.run().fail(action.id());
@@ -76,47 +72,6 @@ final class ActionStarter {
     transition.run().confirm(action.id());
   }
 
-  /**
-   * Returns whether an action would demote an instance that has just been demoted. The scheduler
-   * demotes a multiple active resource on all its nodes if it is promoted on any. If each demote
-   * changes an attribute, and thereby aborts the transition, the recovery would never end.
-   */
-  private boolean repeatsDemotion(GraphAction action) {
-    return action.is(Task.DEMOTE)
-        && history(action).stream()
-            .filter(entry -> entry.task() != Task.NOTIFY)
-            .max(Comparator.comparingLong(HistoryEntry::callId))
-            .filter(entry -> entry.hasSucceeded(Task.DEMOTE))
-            .isPresent();
-  }
-
-  /**
-   * Returns whether an action would delete the history of an instance that is still active. The
-   * scheduler requests that after a change of the agent, even if it cannot stop the instance.
-   */
-  private boolean erasesActiveHistory(GraphAction action) {
-    return action.is(Task.DELETE)
-        && transition.plan().isActive(action.primitive().id(), action.node())
-        && history(action).stream().noneMatch(each -> each.hasSucceeded(Task.STOP));
-  }
-
-  private List<HistoryEntry> history(GraphAction action) {
-    return cib.status().operations(state(action), action.primitive().id());
-  }
-
-  /**
-   * Returns whether an action would delete a history that already belongs to the resource's current
-   * agent. This can happen because clone instances share a history ID. After an agent change, each
-   * instance deletes that history on all nodes, even where another instance has already restarted.
-   */
-  private boolean isObsolete(GraphAction action) {
-    GraphAction.Instance primitive = action.primitive();
-    return action.is(Task.DELETE)
-        && cib.isConfigured(primitive.id())
-        && cib.status().histories(state(action), primitive.id()).stream()
-            .anyMatch(history -> history.agent().equals(OperationHistoryWriter.agentOf(primitive)));
-  }
-
   private void perform(GraphAction action, Step step) {
     TransitionKey key = controller.key(transition, action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
@@ -129,6 +84,7 @@ final class ActionStarter {
       request = request.withoutDefinition();
     }
     transition.records().recordPending(action, key, step.nowSeconds());
+    controller.obligations().dispatched(action, transition);
     step.add(new PerformOperation(key, term, action.receiver(), request));
     if ("true".equals(action.meta().get("op_no_wait"))) {
       transition.run().confirm(action.id());

@@ -2,11 +2,6 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.ActionHead;
-import io.rulemaker.scheduler.transition.TransitionGraph;
-import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -28,21 +23,17 @@ final class BlockedStarts {
 
   private BlockedStarts() {}
 
-  static TransitionGraph removeFrom(TransitionGraph graph) {
-    Map<Integer, Synapse> kept = new LinkedHashMap<>();
-    graph.synapses().forEach(each -> kept.put(each.action().id(), each));
+  static void removeFrom(GraphEditor graph) {
     Predicate<ActionHead> blocked =
-        input -> !kept.containsKey(input.id()) && ACTIVATION.contains(Task.of(input.task()));
+        input -> !graph.contains(input) && ACTIVATION.contains(Task.of(input.task()));
     boolean changed = true;
     while (changed) {
       changed =
-          kept.values()
-              .removeIf(
-                  each ->
-                      each.inputs().stream().anyMatch(blocked)
-                          && ACTIVATION.contains(each.action().type())
-                          && !each.action().isProbe());
+          graph.removeIf(
+              each ->
+                  each.inputs().stream().anyMatch(blocked)
+                      && ACTIVATION.contains(each.action().type())
+                      && !each.action().isProbe());
     }
-    return new TransitionGraph(graph.options(), List.copyOf(kept.values()));
   }
 }

@@ -48,6 +48,7 @@ public final class Controller {
   private final EventHandler events;
   private final DecisionTimer timer;
   private final Transitions transitions;
+  private final ObligationRecorder obligations;
 
   /** The reasons for the next decision; empty if none is due. */
   private final Set<Trigger> causes = new LinkedHashSet<>();
@@ -101,7 +102,7 @@ public final class Controller {
    * Creates the controller of a new leader. It makes no decision before the first event, which is
    * normally {@link Event.MembershipChanged}.
    *
-   * @param decider computes decisions, normally {@code SchedulerSession::decide}
+   * @param decider computes decisions, normally a {@link Planner}
    * @param cib the CIB, upgraded to the newest schema; the controller modifies it in place
    */
   public Controller(Decider decider, PolicySet policies, Identity identity, Element cib) {
@@ -109,6 +110,7 @@ public final class Controller {
     this.identity = identity;
     this.cib = new WorkingCib(cib);
     this.history = new EventRecorder(cib, identity.term());
+    this.obligations = new ObligationRecorder(this.cib);
     this.transitions = new Transitions(this.cib);
     this.results = new ResultProcessor(this, policies);
     this.events = new EventHandler(this, this.cib, results, history);
@@ -406,12 +408,10 @@ public final class Controller {
 
   private void execute(Transition transition, Step step) {
     TransitionRun run = transition.run();
-    do {
-      new ActionStarter(this, transition).startReady(step);
-      if (isCurrent(transition)) {
-        releaseLeavingNodes(transition, false, step);
-      }
-    } while (run.isComplete() && run.unblockProbes());
+    new ActionStarter(this, transition).startReady(step);
+    if (isCurrent(transition)) {
+      releaseLeavingNodes(transition, false, step);
+    }
     if (run.isComplete()) {
       transitions.remove(transition);
       if (isCurrent(transition)) {
@@ -425,9 +425,7 @@ public final class Controller {
     causes.clear();
     cib.limitExecutorHealth(step.nowSeconds());
     cib.expireUnfencings(decision == null ? Set.of() : decision.resourcesWithoutUnfencing());
-    boolean migrates = !pendingDecision.causes().equals(List.of(Trigger.MIGRATION_CYCLE));
-    Element input = migrates ? cib.element() : MigrationCycles.withoutMigration(cib.element());
-    Decision result = decider.decide(new ClusterSnapshot(input, step.nowSeconds()));
+    Decision result = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
     if (result != null) {
       executeDecision(TransitionPlan.of(result), step);
     }
@@ -438,6 +436,7 @@ public final class Controller {
     pendingDecision = null;
     timer.decided();
     eventsAtDecision = history.count();
+    obligations.decided(decision, result);
     decision = result;
     result.attributeAges().forEach(cib::setAttributeAges);
     settings = new Settings(new Options(result.properties(), (problem, remedy) -> {}));
@@ -473,6 +472,8 @@ public final class Controller {
       }
       if (causes.isEmpty() && needsFollowUp(transition.run())) {
         requestDecision(Trigger.FOLLOW_UP);
+      } else if (causes.isEmpty() && last && obligations.needsDecision()) {
+        requestDecision(Trigger.routine("an instance has missed a notification"));
       }
     }
     releaseLeavingNodes(transition, last, step);
@@ -496,21 +497,15 @@ public final class Controller {
 
   /**
    * Requests one more decision if actions never ran because of a dependency cycle or a missing
-   * prerequisite. The retry may succeed because the other actions changed the cluster state. If the
-   * retry leaves a live migration unexecuted, a last one avoids migrations. Logs the actions that
-   * remain after that. Pseudo-actions are not counted.
+   * prerequisite. The retry may succeed because the other actions changed the cluster state. Logs
+   * the actions that remain once a retry changes nothing. Pseudo-actions are not counted.
    */
   private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
       return;
     }
-    boolean isRetryWithoutMigration = lastCauses.equals(List.of(Trigger.MIGRATION_CYCLE));
-    if (!isRetryWithoutMigration && !lastCauses.equals(List.of(Trigger.CYCLE))) {
+    if (!lastCauses.equals(List.of(Trigger.CYCLE)) || Deadlock.of(plan().graph()).mayResolve()) {
       requestDecision(Trigger.CYCLE);
-      return;
-    }
-    if (!isRetryWithoutMigration && actions.stream().anyMatch(each -> each.is(Task.MIGRATE_TO))) {
-      requestDecision(Trigger.MIGRATION_CYCLE);
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
@@ -571,6 +566,10 @@ public final class Controller {
 
   EventRecorder history() {
     return history;
+  }
+
+  ObligationRecorder obligations() {
+    return obligations;
   }
 
   Settings settings() {

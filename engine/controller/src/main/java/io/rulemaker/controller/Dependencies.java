@@ -11,7 +11,10 @@ import io.rulemaker.scheduler.model.Ordering;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
+import io.rulemaker.scheduler.status.Obligations;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -26,21 +29,28 @@ import java.util.stream.Collectors;
  * Primitives are identified without instance numbers.
  *
  * @param prerequisites for each primitive, those that it is directly ordered after or colocated
- *     with
+ *     with, or was while it is being deleted or has a running action
  * @param coupledClones the clone of each primitive whose instances affect each other, because they
  *     are promotable, ordered or notified
  * @param independentClones the primitives of all other clones
- * @param consumers the primitives that use node capacity; empty if the placement ignores capacity
+ * @param promotable the primitives of the promotable clones
+ * @param notified the primitives of the clones with notifications
+ * @param consumers the primitives that use node capacity, or may because they were deleted; empty
+ *     if the placement ignores capacity
  * @param failed the primitives that need recovery
  * @param migrationSteps the next step of each interrupted live migration of a healthy resource
+ * @param impliedRestarts the planned restarts that the activation of each primitive requires
  */
 public record Dependencies(
     Map<String, Set<String>> prerequisites,
     Map<String, String> coupledClones,
     Set<String> independentClones,
+    Set<String> promotable,
+    Set<String> notified,
     Set<String> consumers,
     Set<String> failed,
     List<RunningAction> migrationSteps,
+    Map<String, List<ImpliedRestart>> impliedRestarts,
     boolean concurrentFencing) {
 
   /** Extracts the dependencies from the working set of a decision. */
@@ -52,7 +62,10 @@ public record Dependencies(
             new HashSet<>(),
             new HashSet<>(),
             new HashSet<>(),
+            new HashSet<>(),
+            new HashSet<>(),
             new ArrayList<>(),
+            ImpliedRestart.byPrerequisite(cluster),
             cluster.options().concurrentFencing);
     cluster.primitives().forEach(each -> found.classify(each, cluster.options()));
     Map<Resource, Set<String>> members = new IdentityHashMap<>();
@@ -61,10 +74,24 @@ public record Dependencies(
     cluster.colocations.forEach(
         each -> found.add(ids.apply(each.dependent()), ids.apply(each.primary())));
     cluster.orderings.forEach(each -> found.addOrdering(each, ids));
+    for (Obligations.Relation relation : Obligations.of(cluster).relations()) {
+      found.add(Set.of(relation.dependent()), Set.of(relation.prerequisite()));
+    }
     return found;
   }
 
-  private static Set<String> primitivesOf(Resource resource) {
+  /** Returns everything that can be reached from a primitive, other than itself. */
+  static Set<String> closure(Map<String, Set<String>> edges, String start) {
+    Set<String> reached = new HashSet<>();
+    Deque<String> next = new ArrayDeque<>(List.of(start));
+    while (!next.isEmpty()) {
+      edges.getOrDefault(next.remove(), Set.of()).stream().filter(reached::add).forEach(next::add);
+    }
+    reached.remove(start);
+    return reached;
+  }
+
+  static Set<String> primitivesOf(Resource resource) {
     return resource.primitives().stream()
         .map(each -> InstanceIds.stripInstanceNumber(each.id))
         .collect(Collectors.toSet());
@@ -81,8 +108,14 @@ public record Dependencies(
     } else if (clone != null) {
       independentClones.add(id);
     }
+    if (clone != null && clone.config.promotable()) {
+      promotable.add(id);
+    }
+    if (clone != null && clone.notifies()) {
+      notified.add(id);
+    }
     if (options.placementStrategy != Options.Placement.DEFAULT
-        && !primitive.config.utilization().isEmpty()) {
+        && (primitive.seen.removed() || !primitive.config.utilization().isEmpty())) {
       consumers.add(id);
     }
     if (primitive.hasFailed()) {

@@ -155,6 +155,9 @@ record EventHandler(
       step.add(new Note("the new configuration was rejected: " + e.getMessage()));
       return;
     }
+    if (controller.decision() != null) {
+      controller.obligations().configurationChanged(controller.plan().dependencies());
+    }
     boolean own = Event.ConfigurationChanged.LEADER.equals(event.origin());
     controller.abortAndDecide(own ? Trigger.routine(event.what()) : Trigger.urgent(event.what()));
   }

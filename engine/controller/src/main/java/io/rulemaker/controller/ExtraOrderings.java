@@ -2,98 +2,126 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.scheduler.transition.ActionHead;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.scheduler.transition.TransitionGraph;
-import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/**
- * Adds orderings that the scheduler's graph lacks.
- *
- * <ul>
- *   <li>A promotion waits for the probes of its resource. Otherwise, clearing the history of a
- *       promoted instance could cause a second promotion before the probe rediscovers the first.
- *   <li>The deletion of a clone instance's history waits for its stop. Otherwise, if the stop does
- *       not run, the instance is probed and deleted again in an endless loop.
- * </ul>
- */
+/** Adds the orderings that the scheduler's graph lacks, except those that would form a cycle. */
 final class ExtraOrderings {
-  private final Map<Integer, Synapse> synapses = new HashMap<>();
-  private final Map<String, List<GraphAction>> probesAndStops = new HashMap<>();
+  private final GraphEditor graph;
+  private final Cluster cluster;
+  private final Deadlock deadlock;
+  private final Map<String, List<GraphAction>> byPrimitive;
 
-  private ExtraOrderings() {}
+  ExtraOrderings(GraphEditor graph, Cluster cluster, Deadlock deadlock) {
+    this.graph = graph;
+    this.cluster = cluster;
+    this.deadlock = deadlock;
+    this.byPrimitive =
+        graph.operations(any -> true).stream()
+            .collect(Collectors.groupingBy(ExtraOrderings::primitiveOf));
+  }
 
-  /** Returns a graph with the additional dependencies, except those that would form a cycle. */
-  static TransitionGraph addTo(TransitionGraph graph) {
-    if (graph.synapses().stream().noneMatch(ExtraOrderings::mayWait)) {
-      return graph;
+  void add() {
+    List<GraphAction> promotions = graph.operations(action -> action.is(Task.PROMOTE));
+    promotions.stream()
+        .collect(Collectors.groupingBy(ExtraOrderings::primitiveOf))
+        .forEach(this::releaseMonitors);
+    promotions.forEach(this::orderPromotion);
+    graph.operations(action -> action.is(Task.DELETE)).forEach(this::orderDeletion);
+    orderDeletedResources();
+  }
+
+  /** The monitors of the other instances need not wait for the notifications of a promotion. */
+  private void releaseMonitors(String primitive, List<GraphAction> promotions) {
+    Set<String> promoted = promotions.stream().map(GraphAction::node).collect(Collectors.toSet());
+    List<GraphAction> monitors =
+        firstMonitors(primitive).stream().filter(each -> !promoted.contains(each.node())).toList();
+    Set<Integer> later = monitors.isEmpty() ? Set.of() : graph.successorsOf(promotions);
+    for (GraphAction monitor : monitors) {
+      graph.removeInputs(
+          monitor, input -> Task.of(input.task()) == Task.NOTIFIED && later.contains(input.id()));
     }
-    ExtraOrderings orderings = new ExtraOrderings();
-    graph.synapses().forEach(orderings::index);
-    return new TransitionGraph(
-        graph.options(), graph.synapses().stream().map(orderings::extend).toList());
   }
 
-  private static boolean mayWait(Synapse synapse) {
-    GraphAction action = synapse.action();
-    return action.isResourceOperation() && (action.is(Task.PROMOTE) || action.is(Task.DELETE));
+  /** Returns the first monitors of a primitive's instances. A demoted one has its score already. */
+  private List<GraphAction> firstMonitors(String primitive) {
+    Set<String> demoted =
+        actionsOf(primitive).stream()
+            .filter(each -> each.is(Task.DEMOTE))
+            .map(GraphAction::node)
+            .collect(Collectors.toSet());
+    return actionsOf(primitive).stream()
+        .filter(each -> each.is(Task.MONITOR) && !each.isProbe() && !demoted.contains(each.node()))
+        .filter(each -> deadlock.executable().contains(each.id()))
+        .toList();
   }
 
-  private List<GraphAction> prerequisites(GraphAction action) {
-    Stream<GraphAction> related = probesAndStops.getOrDefault(resource(action), List.of()).stream();
-    return action.is(Task.PROMOTE)
-        ? related.filter(GraphAction::isProbe).toList()
-        : related.filter(each -> each.is(Task.STOP) && each.node().equals(action.node())).toList();
+  /**
+   * A promotion waits for the probes of its resource, which may find a promoted instance. It also
+   * waits for the first monitors of the other instances, in which many agents set their promotion
+   * score. A better score then aborts the transition.
+   */
+  private void orderPromotion(GraphAction promotion) {
+    List<GraphAction> probes =
+        actionsOf(primitiveOf(promotion)).stream().filter(GraphAction::isProbe).toList();
+    List<GraphAction> monitors = firstMonitors(primitiveOf(promotion));
+    graph.withoutSuccessorsOf(promotion, probes).forEach(probe -> graph.require(probe, promotion));
+    graph
+        .withoutSuccessorsOf(promotion, monitors)
+        .forEach(monitor -> graph.advise(monitor, promotion));
   }
 
-  private void index(Synapse synapse) {
-    GraphAction action = synapse.action();
-    synapses.put(action.id(), synapse);
-    if (action.isResourceOperation() && (action.isProbe() || action.is(Task.STOP))) {
-      probesAndStops.computeIfAbsent(resource(action), id -> new ArrayList<>()).add(action);
+  /**
+   * The deletion of a clone instance's history waits for its stop. Otherwise, if the stop does not
+   * run, the instance is probed and deleted again in an endless loop.
+   */
+  private void orderDeletion(GraphAction deletion) {
+    List<GraphAction> stops =
+        actionsOf(primitiveOf(deletion)).stream()
+            .filter(each -> each.is(Task.STOP) && each.node().equals(deletion.node()))
+            .toList();
+    graph.withoutSuccessorsOf(deletion, stops).forEach(stop -> graph.require(stop, deletion));
+  }
+
+  /** A deleted resource stops before those on which it depended, although it has no constraints. */
+  private void orderDeletedResources() {
+    List<GraphAction> stops =
+        graph.operations(action -> action.is(Task.STOP) && resourceOf(action).seen.removed());
+    if (stops.isEmpty()) {
+      return;
     }
+    Dependencies dependencies = Dependencies.of(cluster);
+    Map<GraphAction, List<GraphAction>> awaited = new LinkedHashMap<>();
+    for (GraphAction stop : stops) {
+      Dependencies.closure(dependencies.prerequisites(), primitiveOf(stop)).stream()
+          .sorted()
+          .flatMap(id -> actionsOf(id).stream())
+          .filter(each -> Tasks.deactivates(each.type()) || each.is(Task.MIGRATE_TO))
+          .forEach(each -> awaited.computeIfAbsent(each, any -> new ArrayList<>()).add(stop));
+    }
+    awaited.forEach(
+        (then, first) ->
+            graph.withoutSuccessorsOf(then, first).forEach(stop -> graph.require(stop, then)));
+  }
+
+  private List<GraphAction> actionsOf(String primitive) {
+    return byPrimitive.getOrDefault(primitive, List.of());
+  }
+
+  private Resource resourceOf(GraphAction action) {
+    return cluster.actions.get(action.id() - 1).resource;
   }
 
   /** Returns the ID of an action's primitive, without the number of a unique clone instance. */
-  private static String resource(GraphAction action) {
+  private static String primitiveOf(GraphAction action) {
     return InstanceIds.stripInstanceNumber(action.primitive().id());
-  }
-
-  private Synapse extend(Synapse synapse) {
-    if (!mayWait(synapse)) {
-      return synapse;
-    }
-    GraphAction action = synapse.action();
-    List<ActionHead> inputs = new ArrayList<>(synapse.inputs());
-    for (GraphAction other : prerequisites(action)) {
-      // A probe on a guest node, for example, can itself depend on the promotion.
-      if (!inputs.contains(other.head()) && !dependsOn(other.id(), action.id())) {
-        inputs.add(other.head());
-      }
-    }
-    Synapse extended = new Synapse(synapse.priority(), action, inputs, synapse.advisory());
-    synapses.put(action.id(), extended);
-    return extended;
-  }
-
-  private boolean dependsOn(int action, int prerequisite) {
-    Set<Integer> visited = new HashSet<>();
-    Deque<Integer> pending = new ArrayDeque<>(List.of(action));
-    while (!pending.isEmpty()) {
-      Synapse next = synapses.get(pending.pop());
-      if (next != null) {
-        next.inputs().stream().map(ActionHead::id).filter(visited::add).forEach(pending::push);
-      }
-    }
-    return visited.contains(prerequisite);
   }
 }

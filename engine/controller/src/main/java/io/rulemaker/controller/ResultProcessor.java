@@ -10,6 +10,7 @@ import io.rulemaker.controller.Transition.InFlight;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
@@ -95,6 +96,10 @@ final class ResultProcessor {
       controller.requestDecision(
           Trigger.routine(request.resource() + " has no history on " + request.node()));
     }
+    TransitionPlan.ObservedNode node = running.transition().plan().node(action.node());
+    if (action.is(Task.STOP) && node != null && node.blocked()) {
+      controller.requestDecision(triggerOf(event)); // A retried stop may have ended the block.
+    }
     if (running.transition().waiting().endsMigration(action)
         || MigrationOrder.probesTarget(cib.status(), request)) {
       // Even the expected result can show that the migration has failed (ST-37).
@@ -111,13 +116,15 @@ final class ResultProcessor {
   }
 
   /**
-   * Adds an operation's result to the event history. A probe that finds a resource active is not
-   * recorded as a failure.
+   * Adds an operation's result to the event history, and ends the obligations that it meets. A
+   * probe that finds a resource active is not recorded as a failure.
    */
   private void recordEvent(OperationFinished event) {
     OperationRequest request = event.request();
     OperationResult result = event.result();
-    if (OperationHistoryWriter.isExpectedResult(event.key().targetRc(), result)) {
+    boolean succeeded = OperationHistoryWriter.isExpectedResult(event.key().targetRc(), result);
+    controller.obligations().finished(request, succeeded, controller.decision());
+    if (succeeded) {
       controller
           .history()
           .operationSucceeded(request.resource(), request.node(), request.type(), request.meta());
@@ -260,7 +267,7 @@ final class ResultProcessor {
       String target = event.request().target();
       abandon(target);
       controller.history().nodeFenced(target);
-      cib.markNodeDown(cib.nodeState(target));
+      markFenced(cib.nodeState(target));
       controller.abortAndDecide(Trigger.urgent(target + " was fenced"));
     }
   }
@@ -284,8 +291,13 @@ final class ResultProcessor {
     abandon(action.node());
     controller.history().nodeFenced(action.node());
 
-    cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
-    action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
+    markFenced(cib.status().nodeState(action.node(), action.nodeId()));
+    action.downed().forEach(id -> cib.stateWithId(id).ifPresent(this::markFenced));
+  }
+
+  private void markFenced(NodeState node) {
+    controller.obligations().fenced(node, controller.decision());
+    cib.markNodeDown(node);
   }
 
   private static boolean unfences(GraphAction fencing) {

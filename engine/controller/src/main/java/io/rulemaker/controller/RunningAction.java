@@ -9,6 +9,8 @@ import io.rulemaker.controller.status.OperationHistory;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,24 +39,39 @@ public record RunningAction(
 
   /** Returns the non-recurring operations that a CIB shows as pending on connected nodes. */
   public static List<RunningAction> pendingIn(Element cib) {
+    return pendingIn(cib, Set.of());
+  }
+
+  /** Like {@link #pendingIn(Element)}, plus the first monitors of some active primitives. */
+  static List<RunningAction> pendingIn(Element cib, Set<String> monitored) {
     List<RunningAction> pending = new ArrayList<>();
     for (NodeState state : NodeState.all(cib)) {
       for (OperationHistory history :
           state.hasJoined() ? state.histories() : List.<OperationHistory>of()) {
         for (HistoryEntry entry : history.entries()) {
-          if (entry.isPending() && !entry.isRecurring()) {
+          if (entry.isPending() && (!entry.isRecurring() || isAwaited(entry, history, monitored))) {
             pending.add(
                 new RunningAction(
                     entry.task(),
                     history.resource(),
                     state.name(),
                     peer(entry.task(), entry::migrationNode),
-                    false));
+                    entry.isRecurring()));
           }
         }
       }
     }
     return pending;
+  }
+
+  /** The entry of a monitor stays pending if its first result is a failure, which has its own. */
+  private static boolean isAwaited(
+      HistoryEntry pending, OperationHistory history, Set<String> monitored) {
+    return monitored.contains(InstanceIds.stripInstanceNumber(history.resource()))
+        && history.mayRunService()
+        && history.entries().stream()
+            .noneMatch(
+                each -> !each.isPending() && Objects.equals(each.keyText(), pending.keyText()));
   }
 
   private static @Nullable String peer(Task task, Function<String, @Nullable String> attributes) {

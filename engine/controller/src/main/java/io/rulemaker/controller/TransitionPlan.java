@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.WakeUp;
 import io.rulemaker.scheduler.config.RecurringDates;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
@@ -18,6 +19,7 @@ import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.status.AttributeAges;
+import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashMap;
@@ -39,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param properties the configured cluster properties, by name
  * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
  * @param timeDependent whether custom policies depend on time or events
- * @param placementDependent whether custom policies depend on where resources run
+ * @param placementDependent whether the capacity or custom policies make the placement depend on
+ *     where resources run
  * @param wakeUpAt when a time condition of a custom policy requires a decision, in epoch seconds; 0
  *     if none does within {@link WakeUp#HORIZON_SECONDS}
  * @param attributeAges the stamps that the leader must store, by node and attribute name
@@ -82,6 +85,7 @@ public record TransitionPlan(
    *
    * @param remote whether it is an executor or a guest node, rather than a member
    * @param maintenance whether the node or the whole cluster is in maintenance mode
+   * @param blocked whether the limit on repeated fencing has blocked a resource on it
    * @param priority the sum of the priorities of its active resources
    */
   public record ObservedNode(
@@ -90,12 +94,21 @@ public record TransitionPlan(
       boolean online,
       boolean unclean,
       boolean maintenance,
+      boolean blocked,
       int priority) {
 
     private static ObservedNode of(Node node, Cluster cluster) {
       boolean maintenance = node.maintenance() || cluster.options().maintenanceMode;
+      boolean blocked =
+          FencingLimit.of(cluster).withheld().stream().anyMatch(each -> each.node() == node);
       return new ObservedNode(
-          node.name, node.remote, node.online(), node.unclean(), maintenance, node.prioritySum());
+          node.name,
+          node.remote,
+          node.online(),
+          node.unclean(),
+          maintenance,
+          blocked,
+          node.prioritySum());
     }
   }
 
@@ -121,15 +134,16 @@ public record TransitionPlan(
         cluster.noQuorumPolicy(),
         RecurringDates.recheckAt(cluster),
         dependence.exists(),
-        cluster
-            .policies
-            .user()
-            .filter(
-                user ->
-                    user.match(Running.class)
-                        || user.match(LastPromotion.class)
-                        || user.match(NodeCapacity.class))
-            .isPresent(),
+        cluster.options().placementStrategy != Options.Placement.DEFAULT
+            || cluster
+                .policies
+                .user()
+                .filter(
+                    user ->
+                        user.match(Running.class)
+                            || user.match(LastPromotion.class)
+                            || user.match(NodeCapacity.class))
+                .isPresent(),
         WakeUp.after(decision, dependence),
         AttributeAges.updates(cluster),
         nodes,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The unfinished transitions of a controller, and the running actions that it has inherited. */
@@ -36,12 +37,12 @@ final class Transitions {
     all()
         .forEach(
             each -> each.run().remaining().stream().map(RunningAction::of).forEach(running::add));
-    inherited = RunningAction.pendingIn(cib.element());
+    inherited = RunningAction.pendingIn(cib.element(), plan.dependencies().promotable());
     inherited.removeAll(running);
     running.addAll(inherited);
     var waiting =
         new WaitingActions(
-            ExtraOrderings.addTo(BlockedStarts.removeFrom(plan.graph())),
+            plan.graph(),
             plan.dependencies(),
             all().stream().map(each -> each.plan().dependencies()).toList(),
             running);
@@ -113,7 +114,9 @@ final class Transitions {
   /** Clears the histories of the inherited operations that are overdue, so that they are probed. */
   List<Trigger> expireInherited() {
     List<Trigger> triggers = new ArrayList<>();
-    for (RunningAction action : RunningAction.pendingIn(cib.element())) {
+    Set<String> awaited =
+        inherited.stream().map(RunningAction::primitive).collect(Collectors.toSet());
+    for (RunningAction action : RunningAction.pendingIn(cib.element(), awaited)) {
       if (inherited.contains(action)) {
         cib.status()
             .clearOperationHistory(cib.nodeState(action.node()), requireNonNull(action.resource()));

@@ -12,8 +12,6 @@ record Trigger(Kind kind, String text) {
       new Trigger(Kind.FOLLOW_UP, "policies depend on the completed actions");
   static final Trigger CYCLE =
       new Trigger(Kind.CYCLE, "actions were left unexecuted because of a dependency cycle");
-  static final Trigger MIGRATION_CYCLE =
-      new Trigger(Kind.MIGRATION_CYCLE, "a dependency cycle prevents a live migration");
 
   static final Trigger FENCING_ABANDONED =
       new Trigger(Kind.AFTER_FENCINGS, "a running fencing failed");
@@ -26,8 +24,7 @@ record Trigger(Kind kind, String text) {
     /** The decision waits for all fencings, or two that keep failing would restart each other. */
     AFTER_FENCINGS,
     FOLLOW_UP,
-    CYCLE,
-    MIGRATION_CYCLE
+    CYCLE
   }
 
   static Trigger urgent(String text) {
@@ -40,7 +37,7 @@ record Trigger(Kind kind, String text) {
 
   /** Restores a trigger from a checkpoint, which stores only its text. */
   static Trigger recorded(String text) {
-    return Stream.of(FOLLOW_UP, CYCLE, MIGRATION_CYCLE)
+    return Stream.of(FOLLOW_UP, CYCLE)
         .filter(each -> each.text.equals(text))
         .findFirst()
         .orElse(routine(text));

@@ -60,15 +60,19 @@ public final class WaitReasons {
     this.running = running;
   }
 
-  /** Finds the waits for the pending operations in the CIB of a decision, and for fencings. */
+  /**
+   * Finds the waits for the pending operations in the CIB of a {@link Planner}'s decision, and for
+   * fencings.
+   */
   public static WaitReasons of(Decision decision, Collection<String> fencingTargets) {
-    List<RunningAction> running = RunningAction.pendingIn(decision.cluster().cib);
+    Dependencies dependencies = Dependencies.of(decision.cluster());
+    List<RunningAction> running =
+        RunningAction.pendingIn(decision.cluster().cib, dependencies.promotable());
     fencingTargets.forEach(node -> running.add(RunningAction.fencing(node)));
     if (running.isEmpty()) {
       return new WaitReasons(running);
     }
-    TransitionGraph graph = ExtraOrderings.addTo(BlockedStarts.removeFrom(decision.graph()));
-    Dependencies dependencies = Dependencies.of(decision.cluster());
+    TransitionGraph graph = decision.graph();
     var waiting = new WaitingActions(graph, dependencies, List.of(), running);
     WaitReasons reasons = of(graph, dependencies, waiting, running);
     reasons.addQueued(

@@ -137,6 +137,9 @@ public final class WaitingActions {
       if (!running.recurring() && running.task() != Task.CANCEL) {
         holdRelated(running);
         holdForCapacity(running);
+      } else if (running.recurring() && running.task() == Task.MONITOR) {
+        // Many agents set their promotion score in the first monitor.
+        hold(actionsOf(running.primitive()), each -> each.is(Task.PROMOTE), running);
       }
     }
     while (!unvisited.isEmpty()) {
@@ -175,8 +178,9 @@ public final class WaitingActions {
     boolean local = dependencies.independentClones().contains(id) && planned.contains(running);
     Predicate<GraphAction> affected = each -> changesState(each) && (!local || nearby.test(each));
     hold(actionsOf(id), affected.or(each -> each.is(Task.NOTIFY)), running);
-    closure(dependents, id).forEach(other -> hold(actionsOf(other), affected, running));
-    for (String other : closure(prerequisites, id)) {
+    Dependencies.closure(dependents, id)
+        .forEach(other -> hold(actionsOf(other), affected, running));
+    for (String other : Dependencies.closure(prerequisites, id)) {
       boolean everywhere = !dependencies.independentClones().contains(other);
       hold(
           actionsOf(other),
@@ -185,11 +189,15 @@ public final class WaitingActions {
     }
   }
 
-  /** If the graph repeats the running action, the scheduler has accounted for its capacity. */
+  /**
+   * If the graph repeats the running action, the scheduler has accounted for its capacity. It
+   * cannot know that of a resource that a probe is about to find.
+   */
   private void holdForCapacity(RunningAction running) {
-    if (OCCUPYING.contains(running.task())
-        && !planned.contains(running)
-        && dependencies.consumers().contains(running.primitive())) {
+    boolean unaccounted =
+        running.task() == Task.MONITOR
+            || (OCCUPYING.contains(running.task()) && !planned.contains(running));
+    if (unaccounted && dependencies.consumers().contains(running.primitive())) {
       Predicate<GraphAction> consumes =
           each ->
               each.type().activatesLocally()
@@ -242,16 +250,6 @@ public final class WaitingActions {
         unvisited.add(action);
       }
     }
-  }
-
-  private static Set<String> closure(Map<String, Set<String>> edges, String start) {
-    Set<String> reached = new HashSet<>();
-    Deque<String> next = new ArrayDeque<>(List.of(start));
-    while (!next.isEmpty()) {
-      edges.getOrDefault(next.remove(), Set.of()).stream().filter(reached::add).forEach(next::add);
-    }
-    reached.remove(start);
-    return reached;
   }
 
   /** Returns the running action for which an action of the graph waits; null if it does not. */

@@ -9,8 +9,6 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,7 +47,7 @@ abstract class ControllerSteps {
   Controller controller;
 
   void cluster(boolean fencing) {
-    cluster(fencing, new SchedulerSession(new Scheduler(PolicySet.builtIn()))::decide);
+    cluster(fencing, new Planner(PolicySet.builtIn()));
   }
 
   void cluster(boolean fencing, Controller.Decider decider) {

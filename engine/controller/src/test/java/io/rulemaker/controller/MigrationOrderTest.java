@@ -7,8 +7,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +67,7 @@ class MigrationOrderTest extends ControllerSteps {
     PolicySet policies = PolicySet.builtIn();
     Controller next =
         new Controller(
-            new SchedulerSession(new Scheduler(policies))::decide,
+            new Planner(policies),
             policies,
             new Controller.Identity("next", "n2", 8),
             controller.cib().copy());

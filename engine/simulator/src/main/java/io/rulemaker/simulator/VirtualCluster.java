@@ -2,13 +2,13 @@ package io.rulemaker.simulator;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -53,8 +53,7 @@ public final class VirtualCluster {
   private final List<SimulatedMachine> retired = new ArrayList<>();
   private final Map<String, Integer> incarnations = new HashMap<>();
   private final List<Watcher> watchers = new ArrayList<>();
-  private Function<PolicySet, Controller.Decider> deciderFactory =
-      set -> new SchedulerSession(new Scheduler(set))::decide;
+  private Function<PolicySet, Controller.Decider> deciderFactory = Planner::new;
 
   private long maxBootMs = Long.MAX_VALUE;
   private long decisionMs;

@@ -203,6 +203,22 @@ class UnwritableMemberTest {
         Set.of("a", "c", "d"), Voters.of(cluster.machine("a").state().cib(), members).members());
   }
 
+  @Test
+  void oneOfThreeDisksCommitsNothing() {
+    create("a b c", "");
+    List.of("b", "c").forEach(node -> disk(node).setFailing(true));
+    Element configuration = cluster.machine("a").disk().cib().child("configuration").copy();
+    configuration.getOrCreateChild("constraints").removeChildren(any -> true);
+
+    long request =
+        cluster
+            .machine("a")
+            .ask(new Command.ChangeConfiguration(null, configuration, "a change", "test"));
+    cluster.run(3 * DETECTION_MS);
+
+    assertFalse(cluster.machine("a").reply(request) instanceof Reply.Done);
+  }
+
   private void assertRefused(String node, Command command, String failing) {
     String text =
         assertInstanceOf(Reply.Refused.class, cluster.machine(node).answer(command)).text();

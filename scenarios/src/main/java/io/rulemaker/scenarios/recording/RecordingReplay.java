@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.recording;
 
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.Ending;
 import io.rulemaker.controller.Recording.SegmentBegun;
@@ -12,8 +13,6 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.transition.GraphXml;
@@ -31,7 +30,7 @@ public final class RecordingReplay {
   private final Listener listener;
   private final Deque<Recording.Decided> recorded = new ArrayDeque<>();
   private List<PolicySource> active;
-  private SchedulerSession session;
+  private Planner planner;
   private Controller controller;
   private Ending ending;
   private long atMs;
@@ -143,13 +142,13 @@ public final class RecordingReplay {
         PolicySource.replace(ConfiguredPolicies.enabled(snapshot.cib()), files);
     if (!sources.equals(active)) {
       try {
-        session = new SchedulerSession(new Scheduler(PolicySet.of(sources)));
+        planner = new Planner(PolicySet.of(sources));
       } catch (PolicyException e) {
         throw new IllegalArgumentException(e.problems().get(0), e);
       }
       active = sources;
     }
-    return session.decide(snapshot);
+    return planner.decide(snapshot);
   }
 
   private void abandonSegment(String why) {

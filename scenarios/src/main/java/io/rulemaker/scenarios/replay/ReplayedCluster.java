@@ -7,6 +7,7 @@ import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.MemberDocument;
@@ -22,7 +23,6 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.simulator.RandomChoices;
 import io.rulemaker.simulator.SimulatedMachine;
@@ -152,11 +152,12 @@ final class ReplayedCluster {
 
   private Decision decide(
       SchedulerSession session, OscillationDetector detector, ClusterSnapshot snapshot) {
-    PlacementReasons recording = new PlacementReasons();
-    Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
+    var planned = new Planner(session).decide(snapshot, PlacementReasons::new);
+    Decision decision = planned.decision();
     detector.check(snapshot, decision);
     firedRules.addAll(decision.cluster().userConclusions.rules());
-    reasons.put(decision.graph(), ServiceLocations.causes(new Explainer(decision, recording)));
+    reasons.put(
+        decision.graph(), ServiceLocations.causes(new Explainer(decision, planned.recorder())));
     for (Node node : decision.cluster().nodes) {
       if (node.online() && node.shuttingDown()) {
         unmanagedAtShutdown.put(node.name, unmanagedOn(node, decision));

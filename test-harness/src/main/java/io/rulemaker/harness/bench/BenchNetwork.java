@@ -4,6 +4,7 @@ import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -19,8 +20,6 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.MemberChannel.Arrival;
@@ -200,8 +199,7 @@ final class BenchNetwork implements AutoCloseable {
     final Map<Long, Consumer<Reply>> pendingRequests = new HashMap<>();
     final OperationRunner runner;
     private final MemberChannel channel;
-    private final SchedulerSession scheduler =
-        new SchedulerSession(new Scheduler(PolicySet.builtIn()));
+    private final Planner planner = new Planner(PolicySet.builtIn());
     private boolean leads;
     private final Map<String, ScheduledFuture<?>> timers = new HashMap<>();
     volatile boolean removed;
@@ -341,7 +339,7 @@ final class BenchNetwork implements AutoCloseable {
       decisions.incrementAndGet();
       step(
           new MemberInput.Decided(
-              request.requestId(), TransitionPlan.of(scheduler.decide(request.snapshot()))));
+              request.requestId(), TransitionPlan.of(planner.decide(request.snapshot()))));
     }
 
     /** Sends a message to one participant, or to all in the view if {@code to} is null. */

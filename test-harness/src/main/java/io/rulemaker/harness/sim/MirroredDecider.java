@@ -5,11 +5,10 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.ElementDecoder;
 import io.rulemaker.cib.ElementEncoder;
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.simulator.InvariantViolation;
 
 /**
@@ -20,10 +19,10 @@ import io.rulemaker.simulator.InvariantViolation;
 final class MirroredDecider implements Controller.Decider {
   private final ElementEncoder encoder = new ElementEncoder();
   private final ElementDecoder decoder = new ElementDecoder();
-  private final SchedulerSession session;
+  private final Planner planner;
 
   MirroredDecider(PolicySet policies) {
-    this.session = new SchedulerSession(new Scheduler(policies));
+    this.planner = new Planner(policies);
   }
 
   @Override
@@ -33,7 +32,7 @@ final class MirroredDecider implements Controller.Decider {
       if (!copy.contentEquals(snapshot.cib())) {
         throw new InvariantViolation("the worker's copy of the CIB differs from the leader's CIB");
       }
-      return session.decide(new ClusterSnapshot(copy, snapshot.now()));
+      return planner.decide(new ClusterSnapshot(copy, snapshot.now()));
     } catch (CibException e) {
       throw new IllegalStateException(e);
     }

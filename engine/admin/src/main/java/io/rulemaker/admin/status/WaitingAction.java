@@ -1,6 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.RunningAction;
 import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.controller.report.Cause;
@@ -8,7 +9,6 @@ import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
@@ -42,8 +42,7 @@ record WaitingAction(String subject, String message) {
           .toList();
     }
     var snapshot = new ClusterSnapshot(Cibs.upgraded(state.cib()), cluster.now);
-    return WaitReasons.of(
-            new Scheduler(PolicySet.builtIn()).schedule(snapshot), state.fencingTargets())
+    return WaitReasons.of(new Planner(PolicySet.builtIn()).decide(snapshot), state.fencingTargets())
         .all()
         .stream()
         .map(each -> new WaitingAction(each.subject(), each.message()))

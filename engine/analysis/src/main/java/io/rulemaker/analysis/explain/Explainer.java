@@ -5,6 +5,7 @@ import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.WaitReasons;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Factor;
@@ -15,7 +16,6 @@ import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
@@ -26,7 +26,6 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.Instances;
-import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.OutOfService;
 import io.rulemaker.scheduler.summary.TransitionSummary;
 import java.util.ArrayList;
@@ -61,10 +60,9 @@ public final class Explainer {
 
   /** Runs the scheduler on a CIB of the latest schema, and records the reasons for its decision. */
   public static Explainer of(Element cib, PolicySet policies, long nowSeconds) {
-    PlacementReasons recording = new PlacementReasons();
-    Scheduler scheduler = new Scheduler(policies);
-    Cluster cluster = scheduler.observe(new ClusterSnapshot(cib, nowSeconds), recording);
-    return new Explainer(scheduler.decide(cluster, ScoreListener.NONE), recording);
+    var planned =
+        new Planner(policies).decide(new ClusterSnapshot(cib, nowSeconds), PlacementReasons::new);
+    return new Explainer(planned.decision(), planned.recorder());
   }
 
   /** Returns an explainer that knows the pending fencings, which a CIB does not record. */

@@ -40,7 +40,9 @@ final class TransitionOutcome {
     TransitionRun.walk(
         withoutUnreachableFencing(decision.graph()),
         step -> {
-          applyAction(action(step));
+          if (isScheduled(step)) {
+            applyAction(action(step));
+          }
           return true;
         });
   }
@@ -105,8 +107,14 @@ final class TransitionOutcome {
     return new TransitionGraph(
         graph.options(),
         graph.synapses().stream()
-            .filter(synapse -> !isUnreachableFencing(action(synapse.action())))
+            .filter(
+                each -> !isScheduled(each.action()) || !isUnreachableFencing(action(each.action())))
             .toList());
+  }
+
+  /** Returns false for a pseudo-action that only orders others, and that the scheduler lacks. */
+  private boolean isScheduled(GraphAction step) {
+    return step.id() <= cluster.actions.size();
   }
 
   /** Looks up the action for a graph step. Action ids start at 1 and follow creation order. */

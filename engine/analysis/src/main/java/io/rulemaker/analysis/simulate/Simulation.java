@@ -4,6 +4,7 @@ import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.FailCountWriter;
 import io.rulemaker.controller.status.HistoryEffects;
@@ -35,6 +36,7 @@ public final class Simulation {
   private final long clockSeconds;
   private Element cib;
   private boolean incrementsFailCounts;
+  private boolean asLeader;
 
   /**
    * Creates a simulation.
@@ -68,6 +70,12 @@ public final class Simulation {
   /** Selects {@link FailCountWriter#alwaysIncrements} for injected failures, and returns this. */
   public Simulation incrementingFailCounts() {
     incrementsFailCounts = true;
+    return this;
+  }
+
+  /** Makes this simulation run what a leader would, not Pacemaker's graph, and returns this. */
+  public Simulation asLeader() {
+    asLeader = true;
     return this;
   }
 
@@ -182,7 +190,9 @@ public final class Simulation {
     listeners.forEach(listener -> scores.add(listener.scheduling()));
     scores.removeIf(ScoreListener.NONE::equals);
     Decision decision =
-        session.decide(cluster, scores.isEmpty() ? ScoreListener.NONE : scores.get(0));
+        asLeader
+            ? new Planner(session).decide(cluster)
+            : session.decide(cluster, scores.isEmpty() ? ScoreListener.NONE : scores.get(0));
     listeners.forEach(listener -> listener.decided(decision));
     return decision;
   }

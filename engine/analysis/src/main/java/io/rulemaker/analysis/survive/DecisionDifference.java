@@ -35,7 +35,8 @@ public record DecisionDifference(
     List<String> summary = WaitReasons.withoutRemarks(then.summary());
     if (summary.equals(now.summary().lines())) {
       TransitionGraph recorded = GraphXml.read(then.graph());
-      if (recorded.equals(now.graph())) {
+      // A recording does not show which inputs are advisory.
+      if (recorded.equals(GraphXml.read(GraphXml.write(now.graph())))) {
         return new DecisionDifference(List.of(), List.of(), false);
       }
       difference = of(actions(recorded), actions(now.graph()));

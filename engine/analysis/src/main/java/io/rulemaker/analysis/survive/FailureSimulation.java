@@ -95,7 +95,7 @@ final class FailureSimulation implements SimulationListener {
     this.failure = failure;
     this.status = new StatusDocument(cib);
     request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
-    Simulation simulation = new Simulation(session, request, List.of(this), now);
+    Simulation simulation = new Simulation(session, request, List.of(this), now).asLeader();
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
     Map<String, Set<String>> services = Map.of();
     for (int i = 0; i <= MAX_TRANSITIONS && cluster.isPresent(); i++) {

@@ -4,8 +4,10 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.AgentName;
+import io.rulemaker.scheduler.status.Obligations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +105,19 @@ public record OperationHistory(Element xml) {
       }
     }
     return failure != null;
+  }
+
+  public boolean has(Obligations.Attribute obligation) {
+    return obligation.isIn(xml);
+  }
+
+  /** Returns a modifiable copy of the words of an obligation. */
+  public Set<String> get(Obligations.Attribute obligation) {
+    return obligation.read(xml);
+  }
+
+  public void set(Obligations.Attribute obligation, Set<String> words) {
+    obligation.write(xml, words);
   }
 
   public boolean isLocked() {

@@ -6,6 +6,7 @@ import io.rulemaker.agents.process.Deadline;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.ElementDecoder;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.rules.PolicyException;
@@ -14,8 +15,6 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -63,7 +62,7 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
     private final ElementDecoder cib = new ElementDecoder();
     private final NodeTimers timers = new NodeTimers(1);
     private List<PolicySource> sources;
-    private SchedulerSession session;
+    private Planner planner;
     private OscillationDetector detector;
     private Deadline deadline;
     private boolean roomyHeap;
@@ -73,10 +72,10 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
       if (!task.policies.equals(sources)) {
         open(task.policies);
       }
-      sources = null; // A session is not reused after a failure.
+      sources = null; // A planner is not reused after a failure.
       deadline = new Deadline(timers, task.cancelAfterMs, () -> {});
       try {
-        Decision decision = session.decide(snapshot);
+        Decision decision = planner.decide(snapshot);
         detector.check(snapshot, decision);
         TransitionPlan plan = TransitionPlan.of(decision);
         adaptHeap(decision.cluster());
@@ -103,7 +102,7 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
 
     private void open(List<PolicySource> policies) throws PolicyException {
       PolicySet all = PolicySet.of(policies).withCancellation(() -> deadline.hasExpired());
-      session = new SchedulerSession(new Scheduler(all));
+      planner = new Planner(all);
       detector = new OscillationDetector(all);
     }
   }

@@ -32,7 +32,7 @@ final class NotificationVariables {
       List.of("start", "stop", "promote", "demote", "active", "unpromoted", "promoted", "inactive");
 
   /** A resource on a node. The node is null for an inactive resource. */
-  private record Entry(Primitive resource, Node node) {
+  record Entry(Primitive resource, Node node) {
     static final Comparator<Entry> BY_ID =
         Comparator.comparing((Entry entry) -> entry.resource.id)
             .thenComparing(entry -> entry.node == null ? "" : entry.node.id);
@@ -48,6 +48,18 @@ final class NotificationVariables {
       collectState(primitive);
       collectActions(primitive);
     }
+    writeAll(cluster, clone);
+  }
+
+  /** Collects the variables for a task that some instances have already completed. */
+  NotificationVariables(Cluster cluster, Clone clone, Task task, List<Entry> completed) {
+    LISTS.forEach(name -> lists.put(name, new ArrayList<>()));
+    clone.primitives().forEach(this::collectState);
+    lists.get(task.toString()).addAll(completed);
+    writeAll(cluster, clone);
+  }
+
+  private void writeAll(Cluster cluster, Clone clone) {
     lists.put("slave", lists.get("unpromoted"));
     lists.put("master", lists.get("promoted"));
     lists.forEach(this::write);

@@ -35,6 +35,7 @@ public final class Notifications {
         primitives.forEach(notifications::create);
       }
     }
+    new OwedNotifications(cluster, clone).create();
   }
 
   /** Creates the notifications of a stop implied by fencing (AC-53). */

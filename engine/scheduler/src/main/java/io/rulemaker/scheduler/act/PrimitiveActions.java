@@ -12,8 +12,10 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.status.Obligations;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Creates the actions that take a primitive from its current to its planned state (AC-14). */
 final class PrimitiveActions {
@@ -56,6 +58,7 @@ final class PrimitiveActions {
           .keepInGraph();
     }
     if (!moves) {
+      requireOwedRestart();
       checkRestartRequired();
     }
     restart();
@@ -119,6 +122,20 @@ final class PrimitiveActions {
           resource.plan.markUnexpectedStop();
         }
       }
+    }
+  }
+
+  /** Restarts an instance that was still running when its prerequisite was activated. */
+  private void requireOwedRestart() {
+    if (current == null || placement.assigned() != current || !resource.isManaged()) {
+      return;
+    }
+    Set<String> causes =
+        Obligations.of(cluster).get(Obligations.Attribute.RESTART, resource, current);
+    if (!causes.isEmpty()) {
+      needStop = true;
+      ActionFactory.request(cluster, resource, Task.START, current, false)
+          .explain("earlier " + String.join(" and ", causes) + " start");
     }
   }
 

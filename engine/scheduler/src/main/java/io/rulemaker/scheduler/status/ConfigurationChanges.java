@@ -61,9 +61,26 @@ public final class ConfigurationChanges {
       } else if (state != null && node.isRemoteNode() && !node.active.isEmpty()) {
         // Otherwise the history may be unread, and must not be deleted as that of a stopped orphan.
         changes.unavailableRemotes.put(node, state);
+      } else if (state != null && node.online() && !node.active.isEmpty()) {
+        changes.findRedefinedGuests(node, changes.recorded.of(state));
       }
     }
     return changes;
+  }
+
+  /** The resources of an unavailable node move anyway, but a migration would not restart them. */
+  private void findRedefinedGuests(Node node, HistoryTable table) {
+    for (int i = 0; i < table.size(); i++) {
+      if (cluster.resource(recorded.name(table.name(i))) instanceof Primitive guest
+          && guest.mayMigrate()
+          && guest.seen.activeOn.contains(node)) {
+        table.history(i).operations().stream()
+            .filter(entry -> !entry.recurring() && PARAMETER_DEPENDENT.contains(entry.task()))
+            .reduce((older, newer) -> newer)
+            .filter(entry -> definitions.requiresRestart(guest, node, entry))
+            .ifPresent(entry -> MigrationBans.of(cluster).recordRedefinition(guest));
+      }
+    }
   }
 
   /** Performs the checks that depend on the assignment. */
@@ -177,7 +194,9 @@ public final class ConfigurationChanges {
       definitions.cancel(resource, node, entry);
     } else if (entry.recurring()
         || PARAMETER_DEPENDENT.contains(entry.task())
-        || entry.xml().has(STARTED_WITH_OLD_DEFINITION)) {
+        || entry.xml().has(STARTED_WITH_OLD_DEFINITION)
+        // Pacemaker lets a demoted instance keep its old parameters.
+        || (entry.is(Task.DEMOTE) && cluster.options().isRulemakerCluster())) {
       definitions.check(resource, node, entry);
     }
   }

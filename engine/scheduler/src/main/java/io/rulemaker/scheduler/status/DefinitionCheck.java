@@ -51,21 +51,34 @@ record DefinitionCheck(Cluster cluster) {
       return true;
     }
     Digests.Comparison comparison = Digests.of(cluster).compare(resource, node, entry);
-    boolean masked = comparison.privateOnly() && (cluster.sanitizedInput || !comparison.recorded());
-    if (masked || !(comparison.restartDiffers() || comparison.differs())) {
+    if (!hasChanged(comparison)) {
       return false;
     }
-    boolean reloadable =
-        entry.xml().has("op-restart-digest")
-            && !(comparison.ownParameters() && comparison.recorded());
     if (!comparison.restartDiffers() && entry.recurring()) {
       reschedule(resource, node, entry);
-    } else if (!comparison.restartDiffers() && reloadable) {
+    } else if (isReloadable(comparison, entry)) {
       reload(resource, node);
     } else {
       restart(resource, node, entry);
     }
     return true;
+  }
+
+  /** Returns whether only a restart applies the changed definition of a non-recurring operation. */
+  boolean requiresRestart(Primitive resource, Node node, OperationEntry entry) {
+    Digests.Comparison comparison = Digests.of(cluster).compare(resource, node, entry);
+    return hasChanged(comparison) && !isReloadable(comparison, entry);
+  }
+
+  private boolean hasChanged(Digests.Comparison comparison) {
+    boolean masked = comparison.privateOnly() && (cluster.sanitizedInput || !comparison.recorded());
+    return !masked && (comparison.restartDiffers() || comparison.differs());
+  }
+
+  private static boolean isReloadable(Digests.Comparison comparison, OperationEntry entry) {
+    return !comparison.restartDiffers()
+        && entry.xml().has("op-restart-digest")
+        && !(comparison.ownParameters() && comparison.recorded());
   }
 
   /** Cancels a recurring operation (AC-34). */
@@ -95,6 +108,9 @@ record DefinitionCheck(Cluster cluster) {
     Action again = ActionFactory.request(cluster, resource, key, task, null, false);
     again.explain(REASON);
     Unfencing.trigger(cluster, resource, node, "Device parameters changed");
+    if (!entry.recurring()) {
+      MigrationBans.of(cluster).recordRedefinition(resource);
+    }
   }
 
   private void reload(Primitive resource, Node node) {

@@ -133,6 +133,7 @@ final class HistoryReader {
       return null;
     }
     ShutdownLocks.read(cluster, resource, node, history.xml);
+    Obligations.of(cluster).read(resource, node, history.xml);
     replay(resource, node, operations);
     mapping.located(resource);
     return resource;

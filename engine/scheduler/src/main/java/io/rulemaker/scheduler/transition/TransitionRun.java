@@ -360,22 +360,6 @@ public final class TransitionRun {
   }
 
   /**
-   * Breaks a deadlock by letting the waiting probes run. This is safe because probes have no side
-   * effects.
-   *
-   * @return whether any probe was unblocked
-   */
-  public boolean unblockProbes() {
-    if (outcome() != Outcome.TERMINATED) {
-      return false;
-    }
-    List<Item> probes = stuck().stream().filter(item -> item.action.isProbe()).toList();
-    probes.forEach(item -> item.unconfirmed = 0);
-    thisPass.addAll(probes);
-    return !probes.isEmpty();
-  }
-
-  /**
    * Returns the actions that never ran because they wait for each other, in graph order. Call this
    * after the transition has ended.
    */

@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.transition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.value.Score;
@@ -100,26 +99,6 @@ class TransitionRunTest {
     assertTrue(transition.isComplete());
     assertEquals(Outcome.TERMINATED, transition.outcome());
     assertEquals(List.of(2, 3), ids(transition.deadlockedActions()));
-  }
-
-  /**
-   * Regression test for a deadlock found by fault simulation. Pacemaker produces the same cyclic
-   * graph.
-   */
-  @Test
-  void breaksDependencyCycleByRunningProbe() {
-    action(1, "n1", 0, 2); // Models a connection's migration waiting for a stop on its node.
-    action(2, "n2", 0, 3);
-    synapse("monitor", Kind.RESOURCE, 3, "n2", 0, 1);
-    TransitionRun transition = transition(UNLIMITED);
-    assertEquals(List.of(), transition.begin());
-    assertTrue(transition.unblockProbes());
-    for (int next : List.of(3, 2, 1)) {
-      assertEquals(List.of(next), ids(transition.begin()));
-      transition.confirm(next);
-    }
-    assertFalse(transition.unblockProbes());
-    assertEquals(Outcome.COMPLETE, transition.outcome());
   }
 
   @Test
