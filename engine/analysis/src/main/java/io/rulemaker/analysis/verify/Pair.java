@@ -15,6 +15,7 @@ import java.util.List;
  *
  * @param score the score of a colocation; for an ordering, INFINITY if {@code right} always needs
  *     {@code left}, and 0 otherwise
+ * @param symmetrical whether an ordering also applies in reverse when the resources stop (OG-5)
  * @param left the resource that an ordering puts first, or the dependent of a colocation
  * @param leftRole the action or role of {@code left}; empty if there is none
  * @param right the resource that an ordering puts second, or the primary of a colocation
@@ -23,6 +24,7 @@ import java.util.List;
 record Pair(
     Element constraint,
     int score,
+    boolean symmetrical,
     Resource left,
     String leftRole,
     Resource right,
@@ -70,9 +72,11 @@ record Pair(
       Stage left = stages.get(i - 1);
       Stage right = stages.get(i);
       int score = score(cluster, constraint, left.set(), right.set());
+      boolean symmetrical = isSymmetrical(constraint, left.set(), right.set());
       for (Resource one : left.members()) {
         for (Resource other : right.members()) {
-          pairs.add(new Pair(constraint, score, one, left.role(), other, right.role()));
+          pairs.add(
+              new Pair(constraint, score, symmetrical, one, left.role(), other, right.role()));
         }
       }
     }
@@ -96,6 +100,12 @@ record Pair(
       members.forEach(member -> stages.add(new Stage(List.of(member), role, set)));
     }
     return stages;
+  }
+
+  /** Within a set, the set's own setting overrides that of the constraint. */
+  private static boolean isSymmetrical(Element constraint, Element left, Element right) {
+    Element owner = left != null && left == right && left.has("symmetrical") ? left : constraint;
+    return Booleans.isTrue(owner.get("symmetrical", "true"));
   }
 
   /** Returns the score between two stages. Within a set, the set's own kind or score applies. */

@@ -101,7 +101,7 @@ final class RelationCheck {
   private void checkInterleave(Pair order) {
     if (order.left() instanceof Clone first
         && order.right() instanceof Clone then
-        && order.leftRole().equals("start")
+        && restartsDependent(order)
         && !Booleans.isTrue(then.config.meta("interleave"))
         && first.settings.max() > 1
         && then.settings.max() > 1) {
@@ -113,6 +113,13 @@ final class RelationCheck {
               .formatted(then.id, first.id),
           "set interleave=true for " + then.id);
     }
+  }
+
+  /** Returns whether a mandatory ordering restarts its second resource with its first (OG-6). */
+  private static boolean restartsDependent(Pair order) {
+    return order.symmetrical()
+        && order.leftRole().equals("start")
+        && order.rightRole().equals("start");
   }
 
   /**
@@ -154,11 +161,10 @@ final class RelationCheck {
         continue;
       }
       for (Pair up : orders.subList(i + 1, orders.size())) {
-        if (up.leftRole().equals("start")
-            && up.rightRole().equals("start")
+        if (restartsDependent(up)
             && up.left() == down.right()
             && up.right() == down.left()
-            && !Booleans.isFalse(down.constraint().get("symmetrical"))) {
+            && down.symmetrical()) {
           cluster.warn(
               Code.CONFLICTING_CONSTRAINTS,
               down.constraint(),
