@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,14 +67,14 @@ final class SurviveCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + verdict));
     for (FailureForecast forecast : forecasts) {
       if (all || !forecast.survived() || forecast.remedy() != null) {
-        describe(forecast, lines);
+        describe(forecast, report, lines);
       }
     }
     input.output.show(forecasts, lines);
     return verdict.negative() || !report.down().isEmpty() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
-  private static void describe(FailureForecast forecast, List<String> lines) {
+  private static void describe(FailureForecast forecast, FailureReport report, List<String> lines) {
     lines.add("");
     lines.add(forecast.failure());
     describe(lines, "stops", forecast.stopped());
@@ -85,7 +86,10 @@ final class SurviveCommand implements Callable<Integer> {
         lines,
         "estimated downtime",
         forecast.downtimeSeconds().entrySet().stream().map(SurviveCommand::seconds).toList());
-    describe(lines, "runs on fewer nodes", forecast.degraded());
+    Map<Boolean, List<String>> degraded =
+        forecast.degraded().stream().collect(Collectors.partitioningBy(report::isExpendable));
+    describe(lines, "runs on fewer nodes", degraded.get(false));
+    describe(lines, "expendable, and stops on some or all nodes", degraded.get(true));
     if (forecast.remedy() != null) {
       lines.add("  suggested fix: " + Program.NAME + " " + forecast.remedy());
     } else if (forecast.advice() != null && !forecast.survived()) {

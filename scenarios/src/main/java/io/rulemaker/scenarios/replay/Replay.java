@@ -85,6 +85,7 @@ public final class Replay {
     this.watcher = new ReplayWatcher(cluster, log, interruptions, listener, this::timeMs);
     cluster.virtual().watch(watcher);
     cluster.virtual().watch(connectivity);
+    cluster.virtual().watch(new SimulatedAttributeAgents(cluster.virtual()));
     this.invariants =
         new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
   }

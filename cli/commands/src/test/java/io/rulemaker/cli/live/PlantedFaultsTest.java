@@ -130,10 +130,12 @@ class PlantedFaultsTest extends LiveConnectionTest {
   void statusAndSurviveGiveTheSameVerdictForTheCurrentState() throws Exception {
     begin("primitive ip ocf:heartbeat:IPaddr2 op monitor interval=10s\ngroup site ip web\n");
     cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, null));
-    assertVerdict("yes");
+    String powered = "if no host loses power together with its management controller";
+    assertVerdict("yes, " + powered);
 
     cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000, null));
-    assertVerdict("yes, if the only network between the members is itself redundant");
+    assertVerdict(
+        "yes, if the only network between the members is itself redundant, and " + powered);
 
     cluster.quorate = false;
     assertVerdict("no, the cluster has no quorum");

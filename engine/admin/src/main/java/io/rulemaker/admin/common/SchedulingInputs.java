@@ -1,5 +1,6 @@
 package io.rulemaker.admin.common;
 
+import io.rulemaker.analysis.simulate.AttributeAgent;
 import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.analysis.verify.KnownSettings;
 import io.rulemaker.cib.Element;
@@ -75,7 +76,7 @@ final class SchedulingInputs {
           }
           if (element.is("nvpair")
               && "name".equals(element.get("name"))
-              && isOfConnectivityAgent(element)) {
+              && (isOfConnectivityAgent(element) || isOfAttributeAgent(element))) {
             read.add(new Name(NODE_ATTRIBUTE, element.get("value", "")));
           }
         });
@@ -155,7 +156,12 @@ final class SchedulingInputs {
         || isOption("parameter", name)
         || name.equals("reconnect_interval")
         || (name.matches("provides|delay|action") && "stonith".equals(agentOf(pair, "class")))
-        || (name.matches("name|multiplier|dampen|interface") && isOfConnectivityAgent(pair));
+        || (name.matches("name|multiplier|dampen|interface") && isOfConnectivityAgent(pair))
+        || (name.matches("name|(in)?active_value") && isOfAttributeAgent(pair));
+  }
+
+  private static boolean isOfAttributeAgent(Element pair) {
+    return AttributeAgent.isKnown(agentOf(pair, "type"));
   }
 
   static boolean isOfConnectivityAgent(Element pair) {

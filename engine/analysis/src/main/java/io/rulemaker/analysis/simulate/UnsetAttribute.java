@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * A node attribute that a location rule reads, although no node has it and no {@link
- * ConnectivityAgent} sets it. Its name is misspelled, or it is set by a program that is not
- * simulated.
+ * ConnectivityAgent} or {@link AttributeAgent} sets it. Its name is misspelled, or it is set by a
+ * program that is not simulated.
  *
  * @param location the location constraint
  * @param reader the expression that reads the attribute, or the rule that uses it as its score
@@ -50,6 +50,7 @@ public record UnsetAttribute(String name, Element location, Element reader) {
     Set<String> names = new HashSet<>();
     owners.forEach(each -> each.descendants("nvpair").forEach(pair -> names.add(pair.get("name"))));
     ConnectivityAgent.of(cluster).forEach(agent -> names.add(agent.attribute()));
+    AttributeAgent.of(cluster).forEach(agent -> names.add(agent.attribute()));
     return names;
   }
 

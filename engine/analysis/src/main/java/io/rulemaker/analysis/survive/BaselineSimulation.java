@@ -1,21 +1,14 @@
 package io.rulemaker.analysis.survive;
 
-import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
-import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
-import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
 
 /**
@@ -38,13 +31,6 @@ record BaselineSimulation(
     }
     Cluster observed = observe();
     simulate(observed, hasHistory ? FailureCase.NOTHING : initialState(observed));
-    // A promotable clone may need the connectivity attributes in order to start.
-    if (!hasHistory && setConnectivity(observe())) {
-      simulate(observe(), FailureCase.NOTHING);
-    }
-    if (!hasHistory && setPromotionScores(observe())) {
-      simulate(observe(), FailureCase.NOTHING);
-    }
     return observe();
   }
 
@@ -88,40 +74,5 @@ record BaselineSimulation(
             request.injections().of(Injection.TICKET_GRANT).add(constraint.get("ticket", ""));
           }
         });
-  }
-
-  /**
-   * Sets the attributes of connectivity agents as in a healthy network. Returns whether there is
-   * such an agent.
-   */
-  private boolean setConnectivity(Cluster observed) {
-    List<ConnectivityAgent> agents = ConnectivityAgent.of(observed);
-    List<String> nodes =
-        observed.nodes.stream().filter(node -> node.online()).map(node -> node.name).toList();
-    agents.forEach(agent -> new ConnectivityFailures(agent).reached(cib, nodes, agent.targets()));
-    return !agents.isEmpty();
-  }
-
-  /**
-   * Makes promotable instances without a score eligible for promotion. Returns whether any of them
-   * runs.
-   */
-  private boolean setPromotionScores(Cluster observed) {
-    boolean any = false;
-    StatusDocument status = new StatusDocument(cib);
-    for (Resource resource : observed.resources) {
-      if (resource instanceof Clone clone && clone.config.promotable()) {
-        for (Primitive primitive : clone.primitives()) {
-          for (Node node : primitive.seen.activeOn) {
-            String score = "master-" + InstanceIds.stripInstanceNumber(primitive.id);
-            if (node.attribute(score) == null) {
-              status.nodeState(node.name).setAttribute(score, "1");
-            }
-            any = true;
-          }
-        }
-      }
-    }
-    return any;
   }
 }

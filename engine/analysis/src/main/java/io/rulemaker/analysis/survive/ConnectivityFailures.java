@@ -12,7 +12,7 @@ import java.util.Set;
 record ConnectivityFailures(ConnectivityAgent agent) {
 
   /** Sets the number of targets that the given nodes can reach. */
-  void reached(Element cib, Collection<String> nodes, int count) {
+  private void reached(Element cib, Collection<String> nodes, int count) {
     StatusDocument status = new StatusDocument(cib);
     for (String node : nodes) {
       status.nodeState(node).setAttribute(agent.attribute(), agent.value(count));

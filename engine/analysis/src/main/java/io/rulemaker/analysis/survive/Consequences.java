@@ -2,7 +2,6 @@ package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.verify.FenceRace;
 import io.rulemaker.controller.report.FailureForecast;
-import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,12 +17,14 @@ import java.util.TreeSet;
  * @param cluster the cluster before the failure
  * @param services the nodes of each service before the failure
  * @param disks the ids of the resources that mount each shared disk; see {@link SharedDisks}
+ * @param expendable the services whose stop is no outage
  */
 record Consequences(
     Cluster cluster,
     Map<String, Set<String>> services,
     ServiceFailures serviceFailures,
-    List<List<String>> disks) {
+    List<List<String>> disks,
+    Set<String> expendable) {
 
   /**
    * Builds a forecast by comparing the locations of services before and after a failure.
@@ -63,7 +64,7 @@ record Consequences(
         continue; // The connection to a remote node is expected to stop with that node.
       }
       if (then.isEmpty()) {
-        stops.add(name);
+        (expendable.contains(name) ? degraded : stops).add(name);
       } else if (interrupted) {
         downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
         if (!lost && then.equals(before)) {
@@ -110,10 +111,14 @@ record Consequences(
     if (failure.name().endsWith(FailureScenarios.FENCE_RACE)) {
       return FenceRace.REMEDY;
     }
+    if (simulation.fencingEndedQuorum()) {
+      return "start the members that are down, or add a vote: this failure gets a member fenced,"
+          + " and the others have no quorum without it";
+    }
     if (simulation.unfenceable().isEmpty()) {
       return serviceFailures.adviceIfUnhandled(failure.failed());
     }
     String node = simulation.unfenceable().iterator().next();
-    return node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node));
+    return node + ": " + failure.remainingCoverage(cluster).remedy(cluster.nodes.named(node));
   }
 }

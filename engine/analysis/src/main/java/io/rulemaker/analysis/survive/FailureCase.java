@@ -3,7 +3,12 @@ package io.rulemaker.analysis.survive;
 import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,6 +20,8 @@ import java.util.Set;
  * @param broken the services that also fail to start again on their node
  * @param hanging the actions that hang until their timeout, such as {@code web stop}
  * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
+ * @param powerLoss where the fence devices lose power too
+ * @param excludedBy the assumption under which the failure cannot occur, if there is one
  */
 record FailureCase(
     String name,
@@ -23,6 +30,8 @@ record FailureCase(
     Set<String> broken,
     Set<String> hanging,
     Set<String> affectedNodes,
+    PowerLoss powerLoss,
+    Optional<Assumption> excludedBy,
     Effect effect) {
 
   /** A wildcard for {@code affectedNodes}, meaning that the failure may affect any resource. */
@@ -42,6 +51,27 @@ record FailureCase(
     broken = Set.copyOf(broken);
     hanging = Set.copyOf(hanging);
     affectedNodes = Set.copyOf(affectedNodes);
+  }
+
+  /** Creates a failure that leaves the fence devices powered, and that no assumption excludes. */
+  FailureCase(
+      String name,
+      Set<String> nodes,
+      Set<String> failed,
+      Set<String> broken,
+      Set<String> hanging,
+      Set<String> affectedNodes,
+      Effect effect) {
+    this(
+        name,
+        nodes,
+        failed,
+        broken,
+        hanging,
+        affectedNodes,
+        PowerLoss.NONE,
+        Optional.empty(),
+        effect);
   }
 
   /** Creates a failure that does not directly stop any node or service. */
@@ -80,9 +110,46 @@ record FailureCase(
         union(broken, other.broken),
         union(hanging, other.hanging),
         union(affectedNodes, other.affectedNodes),
+        powerLoss.and(other.powerLoss),
+        Optional.empty(),
         (cib, request) -> {
           effect.apply(cib, request);
           other.effect.apply(cib, request);
+        });
+  }
+
+  FailureCase with(PowerLoss loss) {
+    return new FailureCase(
+        name, nodes, failed, broken, hanging, affectedNodes, loss, excludedBy, effect);
+  }
+
+  FailureCase unless(Assumption assumption) {
+    return new FailureCase(
+        name,
+        nodes,
+        failed,
+        broken,
+        hanging,
+        affectedNodes,
+        powerLoss,
+        Optional.of(assumption),
+        effect);
+  }
+
+  /** Returns which nodes can still be fenced after this failure in a cluster. */
+  FenceDeviceCoverage remainingCoverage(Cluster cluster) {
+    return new FenceDeviceCoverage(
+        cluster,
+        new FenceDeviceCoverage.Outage() {
+          @Override
+          public boolean isDown(Node member) {
+            return !member.online() || nodes.contains(member.name);
+          }
+
+          @Override
+          public Optional<String> obstacle(Primitive device, Node target) {
+            return powerLoss.obstacle(cluster, device, target);
+          }
         });
   }
 

@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +25,8 @@ final class FailureDomains {
 
   private FailureDomains() {}
 
-  /** Returns the nodes of each domain that has at least two of the online nodes, but not all. */
-  static Map<String, Set<String>> of(Element configuration, Collection<String> online) {
+  /** Returns the nodes of each domain, whether or not they are up. */
+  static Map<String, Set<String>> of(Element configuration) {
     Set<String> used = new HashSet<>();
     configuration.descendants("fencing-level").forEach(it -> used.add(it.get("target-attribute")));
     configuration.descendants("rsc_colocation").forEach(it -> used.add(it.get("node-attribute")));
@@ -35,15 +34,13 @@ final class FailureDomains {
     for (Element node : configuration.childrenOf("nodes", "node")) {
       for (Element pair : node.grandchildren("instance_attributes", "nvpair")) {
         String name = pair.get("name", "");
-        if ((used.contains(name) || LOCATION.matcher(name).matches())
-            && online.contains(node.get("uname"))) {
+        if (used.contains(name) || LOCATION.matcher(name).matches()) {
           domains
               .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
-              .add(node.get("uname"));
+              .add(node.get("uname", ""));
         }
       }
     }
-    domains.values().removeIf(nodes -> nodes.size() < 2 || nodes.size() == online.size());
     return domains;
   }
 }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Determines which failures a cluster survives by simulating each one on a copy, using the real
@@ -52,6 +53,7 @@ public final class FailureReport {
   private final EstimatedDurations durations;
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
+  private final Set<String> expendable;
   private final SurvivingVotes votes;
   private final ServiceFailures serviceFailures;
   private final FailureScenarios scenarios;
@@ -93,12 +95,13 @@ public final class FailureReport {
     this.hasHistory = baseline.hasHistory();
     this.cluster = baseline.converge();
     this.services = ServiceLocations.of(cluster);
+    this.expendable = ServiceLocations.expendable(cluster);
     this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum());
     this.serviceFailures = new ServiceFailures(cluster, services);
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     scenarios.all().forEach(failure -> failures.put(failure.name(), failure));
     List<List<String>> disks = SharedDisks.of(cluster);
-    this.consequences = new Consequences(cluster, services, serviceFailures, disks);
+    this.consequences = new Consequences(cluster, services, serviceFailures, disks, expendable);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }
@@ -114,10 +117,15 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns the enabled services that are not running even before any failure. */
+  /** Returns whether a stop of a service is no outage. Forecasts list it as degraded instead. */
+  public boolean isExpendable(String service) {
+    return expendable.contains(service);
+  }
+
+  /** Returns the enabled services that are already down, except for the expendable ones. */
   public List<String> down() {
     return ServiceLocations.wantedOrBlocked(cluster).stream()
-        .filter(name -> !services.containsKey(name))
+        .filter(name -> !services.containsKey(name) && !isExpendable(name))
         .toList();
   }
 
@@ -146,7 +154,7 @@ public final class FailureReport {
       if (!inTime.getAsBoolean()) {
         return new Regressions(worse, false);
       }
-      if (!isUnaffectedByChange(failure, before)) {
+      if (!isAcceptedRisk(failure, before) && !isUnaffectedByChange(failure, before)) {
         if (simulated++ == limit) {
           return new Regressions(worse, false);
         }
@@ -154,6 +162,15 @@ public final class FailureReport {
       }
     }
     return new Regressions(worse, true);
+  }
+
+  /**
+   * Returns whether a host already depended on its management controller before a change. Each move
+   * of a service to that host would otherwise cause a warning.
+   */
+  private static boolean isAcceptedRisk(FailureCase failure, FailureReport before) {
+    return failure.excludedBy().equals(Optional.of(Assumption.REDUNDANT_POWER))
+        && before.failures.containsKey(failure.name());
   }
 
   private Optional<FailureForecast> regression(FailureCase failure, FailureReport before) {
@@ -270,13 +287,14 @@ public final class FailureReport {
       if (!quorate) {
         document.set("have-quorum", "0");
       }
-      FailureSimulation simulation = new FailureSimulation(now, durations);
+      FailureSimulation simulation = new FailureSimulation(now, durations).countingVotes(votes);
       Map<String, Set<String>> after =
           simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
       if (watchdogsResetMembers(document)) {
         after.values().forEach(nodes -> nodes.removeAll(votes.nodes()));
       }
-      if (!affected.addAll(parts.on(simulation.fenced()))) {
+      if (!affected.addAll(
+          simulation.hasClusterWideEffect() ? parts.all() : parts.on(simulation.fenced()))) {
         FailureForecast forecast =
             consequences.of(failure, simulation, parts.services(affected), after);
         List<String> stopped = forecast.stopped().stream().limit(MAX_CAUSES).toList();
@@ -350,21 +368,25 @@ public final class FailureReport {
       return new SurvivalVerdict("no", reason.formatted(outages, forecasts.size(), kind), outages);
     }
     return SurvivalVerdict.yes(
-        forecasts.stream().allMatch(FailureForecast::survived)
-            ? ""
-            : "if the only network between the members is itself redundant");
-  }
-
-  /**
-   * Counts the failures that are not survived. The loss of the members' only network is not
-   * counted, because that network may be bonded across several switches.
-   */
-  private static int countOutages(List<FailureForecast> forecasts) {
-    return (int)
         forecasts.stream()
             .filter(each -> !each.survived())
-            .filter(each -> !each.failure().equals(FailureScenarios.SINGLE_LINK_FAILURE))
+            .flatMap(each -> assumptionThatExcludes(each).stream())
+            .distinct()
+            .sorted()
+            .map(assumption -> "if " + assumption.condition())
+            .collect(Collectors.joining(", and ")));
+  }
+
+  /** Counts the failures that are not survived, and that no {@link Assumption} excludes. */
+  private int countOutages(List<FailureForecast> forecasts) {
+    return (int)
+        forecasts.stream()
+            .filter(each -> !each.survived() && assumptionThatExcludes(each).isEmpty())
             .count();
+  }
+
+  private Optional<Assumption> assumptionThatExcludes(FailureForecast forecast) {
+    return failures.getOrDefault(forecast.failure(), FailureCase.NOTHING).excludedBy();
   }
 
   private static String listed(List<String> names) {

@@ -7,12 +7,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Ticket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Enumerates the failure scenarios of a cluster. */
 record FailureScenarios(
@@ -39,24 +41,28 @@ record FailureScenarios(
   List<FailureCase> all() {
     List<FailureCase> failures = new ArrayList<>();
     List<String> nodes = votes.nodes();
-    nodes.forEach(node -> failures.add(powerFailure("node " + node, Set.of(node))));
-    cluster.nodes.stream()
-        .filter(node -> node.isExecutor() && node.online())
-        .forEach(node -> failures.add(powerFailure("node " + node.name, Set.of(node.name))));
+    List<String> hosts = onlineHosts();
+    hosts.forEach(node -> failures.add(powerFailure("node " + node, Set.of(node))));
+    hosts.stream()
+        .map(FailureScenarios::powerFailureWithController)
+        .filter(this::preventsFencing)
+        .forEach(failures::add);
     nodes.forEach(node -> failures.add(standby(node)));
     if (facts.links() < 2) {
       failures.addAll(fenceRaces());
     }
     if (facts.links() == 1) {
-      failures.addAll(votes.partitionScenarios(SINGLE_LINK_FAILURE));
+      for (FailureCase partition : votes.partitionScenarios(SINGLE_LINK_FAILURE)) {
+        boolean endsQuorum = partition.nodes().isEmpty();
+        failures.add(endsQuorum ? partition.unless(Assumption.REDUNDANT_NETWORK) : partition);
+      }
     }
     if (votes.includesWitness()) {
       failures.add(
           FailureCase.ofNodes(
               "the witness fails", Set.of(SurvivingVotes.WITNESS), (cib, request) -> {}));
     }
-    FailureDomains.of(cluster.cib.getOrCreateChild("configuration"), nodes)
-        .forEach((domain, all) -> failures.add(powerFailure(domain, all)));
+    failures.addAll(domainFailures(hosts));
     ConnectivityAgent.of(cluster)
         .forEach(agent -> failures.addAll(new ConnectivityFailures(agent).on(nodes)));
     fenceDevices().forEach(device -> failures.add(withoutDevice(device)));
@@ -71,6 +77,52 @@ record FailureScenarios(
       }
     }
     return failures;
+  }
+
+  /** Returns the members and then the executors that are up. */
+  private List<String> onlineHosts() {
+    List<String> hosts = new ArrayList<>(votes.nodes());
+    cluster.nodes.stream()
+        .filter(node -> node.isExecutor() && node.online())
+        .forEach(node -> hosts.add(node.name));
+    return hosts;
+  }
+
+  /**
+   * Returns the power failures of racks, rooms and sites. Omits a domain with all members, which no
+   * cluster survives, and one whose failure equals that of its only host.
+   */
+  private List<FailureCase> domainFailures(List<String> hosts) {
+    List<String> members =
+        cluster.nodes.stream().filter(node -> !node.remote).map(node -> node.name).toList();
+    List<FailureCase> failures = new ArrayList<>();
+    FailureDomains.of(cluster.cib.getOrCreateChild("configuration"))
+        .forEach(
+            (domain, nodes) -> {
+              Set<String> up = hosts.stream().filter(nodes::contains).collect(Collectors.toSet());
+              FailureCase failure = powerFailure(domain, up).with(PowerLoss.ofDomain(nodes));
+              if (!nodes.containsAll(members) && (up.size() > 1 || preventsFencing(failure))) {
+                failures.add(failure);
+              }
+            });
+    return failures;
+  }
+
+  private static FailureCase powerFailureWithController(String node) {
+    String name = "node " + node + " and its management controller lose power";
+    return FailureCase.ofPowerFailure(name, Set.of(node))
+        .with(PowerLoss.ofHost(node))
+        .unless(Assumption.REDUNDANT_POWER);
+  }
+
+  /** Returns whether a lost node cannot be fenced only because its devices lose power too. */
+  private boolean preventsFencing(FailureCase failure) {
+    FenceDeviceCoverage powered = failure.with(PowerLoss.NONE).remainingCoverage(cluster);
+    FenceDeviceCoverage unpowered = failure.remainingCoverage(cluster);
+    return cluster.options().fencingEnabled
+        && failure.nodes().stream()
+            .map(cluster.nodes::named)
+            .anyMatch(node -> unpowered.isUnfenceable(node) && !powered.isUnfenceable(node));
   }
 
   /** Returns the scenario in which two members power each other off, if that can happen. */

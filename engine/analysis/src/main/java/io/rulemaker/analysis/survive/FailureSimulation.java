@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Simulates a cluster after a failure, scheduling and executing transitions until it converges. The
@@ -55,14 +56,24 @@ final class FailureSimulation implements SimulationListener {
   private final Set<String> unfenceable = new TreeSet<>();
   private FailureCase failure = FailureCase.NOTHING;
 
-  /** The failing operations, such as {@code web_start_0@n1}. */
-  private final Set<String> failing = new HashSet<>();
+  /** The failing operations of the current run, such as {@code web_start_0@n1=1}. */
+  private List<String> failing = new ArrayList<>();
 
   private final Consumer<Decision> listener;
 
   /** Whether the last decision contains a fencing or unfencing that cannot succeed. */
   private boolean retriesFencing;
 
+  private final AgentAttributes agentAttributes = new AgentAttributes();
+
+  /** Tests whether the cluster has quorum without some nodes. */
+  private Predicate<Set<String>> isQuorateWithout = lost -> true;
+
+  /** The fencing in the latest decision that ends the quorum, if there is one. */
+  private Optional<GraphAction> lastFencing = Optional.empty();
+
+  private boolean fencingEndedQuorum;
+  private Element cib;
   private double clock;
   private StatusDocument status;
 
@@ -80,6 +91,12 @@ final class FailureSimulation implements SimulationListener {
     this.durations = durations;
   }
 
+  /** Lets the cluster lose quorum when too many nodes have been fenced, and returns this. */
+  FailureSimulation countingVotes(SurvivingVotes votes) {
+    isQuorateWithout = votes::isQuorate;
+    return this;
+  }
+
   /**
    * Simulates a failure. The simulated clock continues from the previous call, if any.
    *
@@ -93,8 +110,9 @@ final class FailureSimulation implements SimulationListener {
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
     failure.effect().apply(cib, request);
     this.failure = failure;
+    this.cib = cib;
     this.status = new StatusDocument(cib);
-    request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
+    this.failing = request.failingOperations();
     Simulation simulation = new Simulation(session, request, List.of(this), now);
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
     Map<String, Set<String>> services = Map.of();
@@ -117,6 +135,7 @@ final class FailureSimulation implements SimulationListener {
     listener.accept(decision);
     TransitionGraph possible = withoutImpossibleFencing(decision);
     Map<Integer, Span> spans = schedule(possible, decision.cluster().dc());
+    lastFencing = fencingThatEndsQuorum(possible, spans, decision.cluster());
     executable = untilFailure(possible, spans);
     TransitionRun.walk(
         executable,
@@ -124,12 +143,44 @@ final class FailureSimulation implements SimulationListener {
           Span span = spans.get(action.id());
           clock = Math.max(clock, span.end());
           boolean succeeds = !fails(action);
-          // The service is down whether or not its stop succeeded.
-          if (succeeds || action.is(Task.STOP)) {
+          // The service is down whether or not its stop or demotion succeeded.
+          if (succeeds || action.is(Task.STOP) || action.is(Task.DEMOTE)) {
             record(action, span.begin(), span.end(), decision.cluster());
+          }
+          if (succeeds && action.isResourceOperation() && action.primitive() != null) {
+            agentAttributes.apply(action, decision.cluster(), status);
+            if (action.is(Task.STOP)) {
+              failing.remove(ServiceFailures.failingDemotion(service(action), action.node()));
+            }
+          }
+          if (isLastFencing(action)) {
+            fencingEndedQuorum = true;
+            cib.set("have-quorum", "0");
           }
           return succeeds;
         });
+  }
+
+  /** Returns the first fencing after which too few votes remain. A fenced node stays down. */
+  private Optional<GraphAction> fencingThatEndsQuorum(
+      TransitionGraph graph, Map<Integer, Span> spans, Cluster cluster) {
+    List<GraphAction> fencings =
+        graph.actions().stream()
+            .filter(action -> action.isFencing() && spans.containsKey(action.id()))
+            .filter(action -> !"on".equals(action.meta().get("stonith_action")))
+            .sorted(Comparator.comparingDouble(action -> spans.get(action.id()).end()))
+            .toList();
+    Set<String> lost = FailureCase.union(failure.nodes(), fenced.keySet());
+    for (GraphAction fencing : fencings) {
+      if (cluster.quorate && lost.add(fencing.node()) && !isQuorateWithout.test(lost)) {
+        return Optional.of(fencing);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isLastFencing(GraphAction action) {
+    return lastFencing.isPresent() && lastFencing.get().id() == action.id();
   }
 
   /** Returns when each action would run if none failed, by action ID. */
@@ -168,14 +219,16 @@ final class FailureSimulation implements SimulationListener {
   }
 
   /**
-   * Keeps the actions that begin before the first failure aborts the transition. A real cluster
-   * runs them in parallel with the failing action. The simulation is sequential, so they get the
-   * priority that survives an abort.
+   * Keeps the actions that begin before the first failure, or the loss of quorum, aborts the
+   * transition. A real cluster runs them in parallel with the failing action. The simulation is
+   * sequential, so they get the priority that survives an abort.
    */
   private TransitionGraph untilFailure(TransitionGraph graph, Map<Integer, Span> spans) {
     Optional<Span> first =
         graph.actions().stream()
-            .filter(action -> fails(action) && spans.containsKey(action.id()))
+            .filter(
+                action ->
+                    (fails(action) || isLastFencing(action)) && spans.containsKey(action.id()))
             .map(action -> spans.get(action.id()))
             .min(Comparator.comparingDouble(Span::end));
     if (first.isEmpty()) {
@@ -199,7 +252,7 @@ final class FailureSimulation implements SimulationListener {
    */
   private TransitionGraph withoutImpossibleFencing(Decision decision) {
     TransitionGraph graph = decision.graph();
-    FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
+    FenceDeviceCoverage coverage = failure.remainingCoverage(decision.cluster());
     List<Synapse> possible = new ArrayList<>();
     for (Synapse synapse : graph.synapses()) {
       GraphAction action = synapse.action();
@@ -216,9 +269,11 @@ final class FailureSimulation implements SimulationListener {
   }
 
   private boolean fails(GraphAction action) {
-    return action.isResourceOperation()
-        && action.primitive() != null
-        && failing.contains(service(action) + "_" + action.task() + "_0@" + action.node());
+    if (failing.isEmpty() || !action.isResourceOperation() || action.primitive() == null) {
+      return false;
+    }
+    String operation = service(action) + "_" + action.task() + "_0@" + action.node() + "=";
+    return failing.stream().anyMatch(each -> each.startsWith(operation));
   }
 
   private static String service(GraphAction action) {
@@ -272,6 +327,16 @@ final class FailureSimulation implements SimulationListener {
   /** Returns the nodes whose fencing was requested, even if it cannot succeed. */
   Set<String> fenced() {
     return FailureCase.union(fenced.keySet(), unfenceable);
+  }
+
+  /** Returns whether the cluster lost quorum because it fenced a member that was still up. */
+  boolean fencingEndedQuorum() {
+    return fencingEndedQuorum;
+  }
+
+  /** Returns whether the failure has had an effect that can reach any resource. */
+  boolean hasClusterWideEffect() {
+    return fencingEndedQuorum || agentAttributes.mayAffectOtherResources();
   }
 
   /** Returns the nodes that had to be fenced but that no device can fence. */

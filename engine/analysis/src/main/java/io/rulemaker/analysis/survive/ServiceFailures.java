@@ -4,6 +4,7 @@ import io.rulemaker.analysis.simulate.Injection;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.analysis.verify.RoleCheck;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.model.Cluster;
@@ -222,6 +223,18 @@ final class ServiceFailures {
     }
     String monitor = primitive.historyId() + "_monitor_" + intervals.get(service);
     request.injections().of(Injection.OPERATION).add(monitor + "@" + node.name + "=7");
+    if (isPromoted(primitive)) {
+      // An agent cannot demote a service that has crashed, which counts as a second failure.
+      request.failingOperations().add(failingDemotion(service, node.name));
+    }
+  }
+
+  /**
+   * Returns the specification of a demotion that finds its service stopped. A leader counts that as
+   * a failure, but the simulator does so only for other exit codes than "not running".
+   */
+  static String failingDemotion(String service, String node) {
+    return service + "_demote_0@" + node + "=" + ExitCode.ERROR;
   }
 
   /**

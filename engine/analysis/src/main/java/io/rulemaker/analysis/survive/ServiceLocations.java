@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.explain.Explainer;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.scheduler.model.Cluster;
@@ -104,6 +105,18 @@ public final class ServiceLocations {
       }
     }
     return wanted;
+  }
+
+  /** Returns the services whose stop is no outage, according to their meta attribute. */
+  static Set<String> expendable(Cluster cluster) {
+    Set<String> names = new TreeSet<>();
+    for (Primitive primitive : cluster.primitives()) {
+      if (Booleans.isTrue(primitive.config.meta("expendable"))) {
+        String name = InstanceIds.stripInstanceNumber(primitive.id);
+        names.addAll(List.of(name, promoted(name)));
+      }
+    }
+    return names;
   }
 
   /** Returns whether a primitive is neither a fence device nor an implicit part of a bundle. */

@@ -41,13 +41,36 @@ public final class FenceDeviceCoverage {
   private static final long MIN_AGENT_TIMEOUT_MS = 1_000;
 
   private final Cluster cluster;
+  private final Outage outage;
   private List<Primitive> devices;
   private FencingTopology topology;
   private LocationBans bans;
   private final Map<Primitive, List<String>> users = new HashMap<>();
 
+  /** The members and devices that a failure has made unavailable. */
+  public interface Outage {
+    Outage NONE = new Outage() {};
+
+    /** Returns whether a member is down, and so cannot run a fence agent. */
+    default boolean isDown(Node member) {
+      return false;
+    }
+
+    /** Returns a remedy if the failure keeps a device from fencing a target; otherwise empty. */
+    default Optional<String> obstacle(Primitive device, Node target) {
+      return Optional.empty();
+    }
+  }
+
+  /** Creates the coverage of a cluster whose members and devices are all up. */
   public FenceDeviceCoverage(Cluster cluster) {
+    this(cluster, Outage.NONE);
+  }
+
+  /** Creates the coverage that remains during an outage. */
+  public FenceDeviceCoverage(Cluster cluster, Outage outage) {
     this.cluster = cluster;
+    this.outage = outage;
   }
 
   /** Returns whether a device fences with SCSI persistent reservations. */
@@ -199,13 +222,29 @@ public final class FenceDeviceCoverage {
     }
     List<Node> others = cluster.nodes.stream().filter(n -> !n.remote && n != node).toList();
     if (others.isEmpty() || others.stream().anyMatch(other -> mayUseAll(other, together))) {
-      return Optional.empty();
+      return outageObstacle(together, node, others);
     }
     return Optional.of(
         "change the location constraints of "
             + ids
             + ": a member other than the target must be allowed to use "
             + (ids.size() == 1 ? "it" : "all of them"));
+  }
+
+  /** Returns a remedy if correctly configured devices cannot fence a node during the outage. */
+  private Optional<String> outageObstacle(List<Primitive> together, Node node, List<Node> others) {
+    List<Node> up = others.stream().filter(other -> !outage.isDown(other)).toList();
+    // A node fences itself only if it is the last member. If it is down too, no cluster is left.
+    boolean hasUser =
+        up.isEmpty()
+            ? others.isEmpty() || outage.isDown(node) || mayUseAll(node, together)
+            : up.stream().anyMatch(other -> mayUseAll(other, together));
+    if (!hasUser) {
+      return Optional.of(
+          "no member that is up may use %s: start one that may, or change the location constraints"
+              .formatted(together.stream().map(DeviceResources::id).toList()));
+    }
+    return together.stream().flatMap(device -> outage.obstacle(device, node).stream()).findFirst();
   }
 
   private Optional<String> obstacle(Primitive device, Node node) {
