@@ -1,6 +1,7 @@
 package io.rulemaker.node.decision;
 
 import io.rulemaker.admin.analysis.ResilienceAnalysis;
+import io.rulemaker.admin.common.ForecastInputs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -21,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recomputes which failures the cluster can survive after each decision, because whatever causes a
- * decision may also change the result. It runs only on the leader. Thread-safe.
+ * Recomputes which failures the cluster can survive after a decision, unless the {@link
+ * ForecastInputs} are unchanged. It runs only on the leader. Thread-safe.
  */
 public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
@@ -42,6 +43,11 @@ public final class SurvivalRunner {
 
   /** The digest of the last analyzed state; empty if a decision has been made since. */
   private String analyzedBasis = "";
+
+  private record Result(ForecastInputs inputs, ResilienceSummary summary) {}
+
+  /** The last analysis; null if there is none, or if it failed. */
+  private volatile Result lastResult;
 
   private Element pendingInput;
   private int changes;
@@ -118,14 +124,24 @@ public final class SurvivalRunner {
     analyzedBasis = basis;
     Element cib = state.cib().set("execution-date", input.get("execution-date"));
     RuntimeFacts facts = runtimeFacts.get().with(Reply.Fencing.averageMs(state.fencings()));
+    List<PolicySource> policies = activePolicies.get();
+    ForecastInputs inputs = ForecastInputs.of(cib, policies, facts);
+    if (lastResult != null && lastResult.inputs().equals(inputs)) {
+      publish(lastResult.summary()); // Another leader may have replaced it in the meantime.
+      return;
+    }
     worker
-        .apply(new ResilienceAnalysis(cib, activePolicies.get(), facts))
+        .apply(new ResilienceAnalysis(cib, policies, facts))
         .whenComplete(
             (summary, failure) -> {
-              ResilienceSummary result = failure == null ? summary : failed(cib, facts, failure);
-              results.accept(new MemberInput.Analyzed(new Reply.Findings(result)));
-              finish();
+              lastResult = failure == null ? new Result(inputs, summary) : null;
+              publish(failure == null ? summary : failed(cib, facts, failure));
             });
+  }
+
+  private void publish(ResilienceSummary summary) {
+    results.accept(new MemberInput.Analyzed(new Reply.Findings(summary)));
+    finish();
   }
 
   private static ResilienceSummary failed(Element cib, RuntimeFacts facts, Throwable failure) {

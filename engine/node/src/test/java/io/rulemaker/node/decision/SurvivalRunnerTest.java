@@ -1,6 +1,8 @@
 package io.rulemaker.node.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.analysis.ResilienceAnalysis;
 import io.rulemaker.cib.CibException;
@@ -13,6 +15,7 @@ import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +39,9 @@ class SurvivalRunnerTest {
 
   private final Queue<Runnable> timers = new ArrayDeque<>();
   private final List<ResilienceSummary> published = new ArrayList<>();
+  private final List<PolicySource> policies = new ArrayList<>();
   private Element cib;
+  private int analyses;
   private String leader = "n1";
   private boolean settled = true;
   private boolean onMemberLoop;
@@ -60,7 +65,7 @@ class SurvivalRunnerTest {
                     "n1", leader, 1, true, List.of(), settled, cib.copy(), List.of(), List.of()));
             onMemberLoop = false;
           },
-          List::of,
+          () -> policies,
           found ->
               published.add(
                   (ResilienceSummary) ((MemberInput.Analyzed) found).findings().survival()));
@@ -71,6 +76,7 @@ class SurvivalRunnerTest {
   }
 
   private CompletableFuture<ResilienceSummary> analyze(ResilienceAnalysis analysis) {
+    analyses++;
     analysesOnMemberLoop += onMemberLoop ? 1 : 0;
     if (next == null) {
       return CompletableFuture.failedFuture(new IllegalStateException("out of memory"));
@@ -96,13 +102,63 @@ class SurvivalRunnerTest {
     return published.get(published.size() - 1).asOf(cib, true).verdict();
   }
 
+  /** Returns whether a change to the cluster, and the decision after it, cause an analysis. */
+  private boolean isAnalyzedAgainAfter(Runnable change) {
+    next = YES;
+    decide();
+    int before = analyses;
+    published.clear();
+    change.run();
+    decide();
+    assertEquals(YES, verdict(), "the verdict is published in either case");
+    return analyses > before;
+  }
+
+  private void configure(String xml) throws CibException {
+    cib.child("configuration")
+        .add(CibReader.parse("<cib>" + xml + "</cib>", "test").children().get(0).copy());
+  }
+
+  private Runnable setAttribute(String name, String value) {
+    return () -> NodeState.of(cib, "n1").setAttribute(name, value);
+  }
+
   @Test
-  void recomputesVerdictAfterDecisionEvenIfCibIsUnchanged() {
+  void reusesTheAnalysisIfNothingThatItReadsHasChanged() {
+    assertFalse(isAnalyzedAgainAfter(() -> cib.set("num_updates", "9")));
+    assertFalse(isAnalyzedAgainAfter(() -> cib.set("execution-date", "1795000900")));
+    assertFalse(isAnalyzedAgainAfter(setAttribute("load", "1")));
+    assertFalse(isAnalyzedAgainAfter(setAttribute("load", "2")));
+  }
+
+  @Test
+  void analyzesAgainAfterAChangeOfTheStatus() {
+    assertTrue(isAnalyzedAgainAfter(setAttribute("master-db", "5")));
+    assertTrue(isAnalyzedAgainAfter(setAttribute("#health-disk", "red")));
+    assertTrue(isAnalyzedAgainAfter(() -> NodeState.of(cib, "n1").xml().add("lrm", "1")));
+  }
+
+  @Test
+  void analyzesAgainAfterAChangeOfWhatARuleReads() throws CibException {
+    configure("<rule><expression attribute='load'/><date_expression/></rule>");
+    assertTrue(isAnalyzedAgainAfter(setAttribute("load", "1")));
+    assertTrue(isAnalyzedAgainAfter(() -> cib.set("execution-date", "1795000900")));
+  }
+
+  @Test
+  void assumesThatACustomPolicyReadsEverything() {
+    assertTrue(isAnalyzedAgainAfter(() -> policies.add(new PolicySource("mine.drl", ""))));
+    assertTrue(isAnalyzedAgainAfter(setAttribute("load", "1")));
+    assertTrue(isAnalyzedAgainAfter(() -> cib.set("execution-date", "1795000900")));
+  }
+
+  @Test
+  void repeatsAnAnalysisThatFailed() {
+    next = null;
+    decide();
+    next = YES;
     decide();
     assertEquals(YES, verdict());
-    next = NO;
-    decide();
-    assertEquals(NO, verdict());
   }
 
   @Test
@@ -110,6 +166,7 @@ class SurvivalRunnerTest {
     settled = false;
     decide();
     settled = true;
+    NodeState.of(cib, "n1").xml().add("lrm", "1"); // The transition has recorded its results.
     next = NO;
     runTimers();
     assertEquals(List.of(YES, NO), published.stream().map(ResilienceSummary::verdict).toList());
