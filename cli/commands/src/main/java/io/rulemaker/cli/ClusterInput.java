@@ -58,6 +58,7 @@ final class ClusterInput {
   private List<PolicySource> activePolicies = List.of();
   private List<String> fencingTargets = List.of();
   private RuntimeFacts runtimeFacts = RuntimeFacts.UNKNOWN;
+  private boolean witnessVotes = true;
 
   ClusterInput(Console console, LiveConnector source) {
     this.session = new LiveSession(console, source);
@@ -124,6 +125,7 @@ final class ClusterInput {
     activePolicies = state.policies();
     fencingTargets = state.fencingTargets();
     runtimeFacts = Survival.runtimeFacts(state);
+    witnessVotes = !Survival.lacksWitnessVote(state);
     // A member without a leader reports the last status that it received, which may still show
     // quorum.
     return state.quorate() ? state.cib() : state.cib().copy().set("have-quorum", "0");
@@ -142,6 +144,11 @@ final class ClusterInput {
   /** Returns the live cluster's link count and failure timings, which are not in its CIB. */
   RuntimeFacts runtimeFacts() {
     return runtimeFacts;
+  }
+
+  /** Returns false if the live cluster has a witness whose vote is unavailable. */
+  boolean witnessVotes() {
+    return witnessVotes;
   }
 
   /** Returns the built-in policies, the cluster's policies and those on the command line. */

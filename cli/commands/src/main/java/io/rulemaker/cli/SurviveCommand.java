@@ -3,6 +3,8 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.analysis.survive.Progress;
+import io.rulemaker.analysis.survive.Search;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Program;
@@ -48,12 +50,21 @@ final class SurviveCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Also show failures that cause no outage.")
   private boolean all;
 
+  @Option(
+      names = "--exhaustive",
+      description =
+          "Simulate equivalent failures separately, and list every service that moves only to"
+              + " balance the load. Slow in a large cluster.")
+  private boolean exhaustive;
+
   @Override
   public Integer call() throws CibException {
     Element cib = input.read();
     FailureReport report;
     try {
-      report = new FailureReport(cib, input.now(cib), input.policies(), input.runtimeFacts());
+      report =
+          new FailureReport(
+              cib, input.now(cib), input.policies(), input.runtimeFacts(), input.witnessVotes());
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
@@ -61,7 +72,13 @@ final class SurviveCommand implements Callable<Integer> {
       String skipped = String.join(", ", report.idle());
       input.output.console.error("Skipped services that are not running: " + skipped);
     }
-    List<FailureForecast> forecasts = pairs ? report.pairs() : report.singles();
+    Progress progress =
+        System.console() != null && input.output.isText()
+            ? new ForecastProgress(input.output.console.err())
+            : Progress.NONE;
+    Search search = exhaustive ? Search.EXHAUSTIVE : Search.FAST;
+    List<FailureForecast> forecasts =
+        pairs ? report.pairs(progress) : report.singles(search, progress);
     String kind = pairs ? "double failure" : "single failure";
     SurvivalVerdict verdict = report.verdict(forecasts, kind);
     List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + verdict));

@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.policy.UserRules;
 import io.rulemaker.scheduler.status.RecordedHistories;
+import java.util.Map;
 
 /**
  * Computes successive decisions for one cluster as it changes. Each result equals that of {@link
@@ -17,8 +18,20 @@ public final class SchedulerSession {
   private final Scheduler scheduler;
   private final RecordedHistories histories = new RecordedHistories();
   private final UserRules rules;
+  private final Map<String, Integer> omittedLoad;
 
   public SchedulerSession(Scheduler scheduler) {
+    this(scheduler, Map.of());
+  }
+
+  /**
+   * Creates a session for an excerpt of a cluster.
+   *
+   * @param omittedLoad how many omitted resources count as assigned to each node, by node name,
+   *     when a tie between nodes is broken (PL-39)
+   */
+  public SchedulerSession(Scheduler scheduler, Map<String, Integer> omittedLoad) {
+    this.omittedLoad = Map.copyOf(omittedLoad);
     this.scheduler = scheduler;
     this.rules = scheduler.userRules();
   }
@@ -32,6 +45,7 @@ public final class SchedulerSession {
    * reused afterwards.
    */
   public Decision decide(Cluster cluster, ScoreListener scores) {
+    cluster.nodes.forEach(node -> node.adjustAssignedCount(omittedLoad.getOrDefault(node.name, 0)));
     return scheduler.decide(cluster, scores);
   }
 

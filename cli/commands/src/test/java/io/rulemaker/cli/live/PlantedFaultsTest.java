@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.RuntimeFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,6 +149,16 @@ class PlantedFaultsTest extends LiveConnectionTest {
     ok("resource", "param", "power", "pcmk_host_list=n2,n3");
     run("status");
     assertTrue(output.contains("Survives any single failure: unknown"), output);
+  }
+
+  @Test
+  void forecastCountsNoVoteForAWitnessThatIsDown() throws Exception {
+    Path file = directory.resolve("two.crm");
+    Files.writeString(file, HEALTHY_CLUSTER.replace("node n3", "property witness=w:7820"));
+    cluster.begin(file, List.of("n1", "n2"));
+    assertEquals("[]", forecast("node n2 loses power").path("stopped").toString());
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "no response"));
+    assertEquals("[\"web\"]", forecast("node n2 loses power").path("stopped").toString());
   }
 
   @Test

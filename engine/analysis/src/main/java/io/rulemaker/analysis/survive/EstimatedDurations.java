@@ -7,9 +7,10 @@ import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.transition.GraphAction;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Estimates action durations, using the execution times in the history where available. */
 final class EstimatedDurations {
@@ -21,7 +22,9 @@ final class EstimatedDurations {
 
   private static final long DEFAULT_TIMEOUT_MS = 20_000;
 
-  private final Map<String, DoubleSummaryStatistics> recorded = new HashMap<>();
+  private static final Pattern MILLISECONDS = Pattern.compile("\\d{1,9}");
+
+  private final Map<String, Map<String, Double>> recorded = new HashMap<>();
 
   private final RuntimeFacts runtimeFacts;
   private final long detectionMs;
@@ -33,19 +36,36 @@ final class EstimatedDurations {
         LossDetection.configured(ClusterProperties.of(cib, 0)::value)
             .map(LossDetection::ms)
             .orElse(runtimeFacts.detectionMs());
+    Map<String, Map<String, LongSummaryStatistics>> samples = new HashMap<>();
     for (Element entry : cib.getOrCreateChild("status").descendants("lrm_rsc_op")) {
       String ms = entry.get("exec-time", "");
-      if (ms.matches("\\d{1,9}")) {
-        String key = key(entry.parent().id(), entry.get("operation"));
-        recorded
-            .computeIfAbsent(key, k -> new DoubleSummaryStatistics())
-            .accept(Long.parseLong(ms) / 1000.0);
+      if (MILLISECONDS.matcher(ms).matches()) {
+        samples
+            .computeIfAbsent(service(entry.parent().id()), resource -> new HashMap<>())
+            .computeIfAbsent(entry.get("operation", ""), task -> new LongSummaryStatistics())
+            .accept(Long.parseLong(ms));
       }
     }
+    samples.forEach(
+        (resource, tasks) -> {
+          Map<String, Double> seconds = new HashMap<>();
+          // Rounding up to a tenth of a second keeps noise from making similar resources differ.
+          tasks.forEach((task, ms) -> seconds.put(task, Math.ceil(ms.getAverage() / 100) / 10));
+          recorded.put(resource, seconds);
+        });
+  }
+
+  /** Returns the average recorded duration of each task of a resource, in seconds. */
+  Map<String, Double> recordedFor(String resource) {
+    return recorded.getOrDefault(service(resource), Map.of());
+  }
+
+  private static String service(String resource) {
+    return InstanceIds.stripInstanceNumber(String.valueOf(resource));
   }
 
   static String key(String resource, String task) {
-    return InstanceIds.stripInstanceNumber(String.valueOf(resource)) + " " + task;
+    return service(resource) + " " + task;
   }
 
   double fencingSeconds() {
@@ -78,8 +98,7 @@ final class EstimatedDurations {
         && failure.failed().contains(InstanceIds.stripInstanceNumber(resource))) {
       return SHORT_SECONDS;
     }
-    return recorded.containsKey(key)
-        ? recorded.get(key).getAverage()
-        : DEFAULT_SECONDS.getOrDefault(action.task(), SHORT_SECONDS);
+    return recordedFor(resource)
+        .getOrDefault(action.task(), DEFAULT_SECONDS.getOrDefault(action.task(), SHORT_SECONDS));
   }
 }

@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.survive;
 
-import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
@@ -16,9 +15,6 @@ import io.rulemaker.controller.report.SurvivalVerdict;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
-import io.rulemaker.scheduler.config.ClusterProperties;
-import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,10 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Determines which failures a cluster survives by simulating each one on a copy, using the real
@@ -42,11 +42,12 @@ public final class FailureReport {
    */
   private static final int MAX_FORECASTS = 200;
 
-  /** The maximum number of stopped services whose cause a forecast includes. */
-  private static final int MAX_CAUSES = 5;
+  /**
+   * The maximum number of services for which {@link Search#FAST} finds all moves that only balance
+   * the load. That takes a simulation of the whole cluster for each failure.
+   */
+  private static final int MAX_BALANCED_SERVICES = 50;
 
-  private final PolicySet policies;
-  private final Scheduler scheduler;
   private final long now;
   private final RuntimeFacts runtimeFacts;
   private final Element cib;
@@ -62,7 +63,16 @@ public final class FailureReport {
   private final Map<String, FailureCase> failures = new HashMap<>();
 
   private final IndependentParts parts;
-  private final Consequences consequences;
+
+  /** The parts on which {@link Search#FAST} simulates the failure of a resource. */
+  private final IndependentParts fastParts;
+
+  /** Whether the result of a resource failure is independent of the resource's position. */
+  private final boolean hasEquivalentFailures;
+
+  private final List<List<String>> disks;
+  private final FailureForecaster forecaster;
+  private final boolean witnessVotes;
   private final String version;
   private final String basis;
 
@@ -81,9 +91,21 @@ public final class FailureReport {
    */
   public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts)
       throws CibException {
+    this(cib, now, policies, runtimeFacts, /* witnessVotes= */ true);
+  }
+
+  /**
+   * Creates a report for a cluster whose witness may be down.
+   *
+   * @param witnessVotes whether the vote of the witness, if there is one, is available
+   * @throws CibException if the CIB cannot be scheduled
+   */
+  public FailureReport(
+      Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts, boolean witnessVotes)
+      throws CibException {
     this.runtimeFacts = runtimeFacts;
-    this.policies = policies;
-    this.scheduler = new Scheduler(policies);
+    this.witnessVotes = witnessVotes;
+    Scheduler scheduler = new Scheduler(policies);
     this.now = now;
     this.cib = cib.copy();
     this.durations = new EstimatedDurations(cib, runtimeFacts);
@@ -96,14 +118,27 @@ public final class FailureReport {
     this.cluster = baseline.converge();
     this.services = ServiceLocations.of(cluster);
     this.expendable = ServiceLocations.expendable(cluster);
-    this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum());
+    this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum(), witnessVotes);
     this.serviceFailures = new ServiceFailures(cluster, services);
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     scenarios.all().forEach(failure -> failures.put(failure.name(), failure));
-    List<List<String>> disks = SharedDisks.of(cluster);
-    this.consequences = new Consequences(cluster, services, serviceFailures, disks, expendable);
+    this.disks = SharedDisks.of(cluster);
+    Consequences consequences =
+        new Consequences(cluster, services, serviceFailures, disks, expendable);
+    this.forecaster = new FailureForecaster(cluster, policies, now, durations, votes, consequences);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
-    this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
+    this.parts =
+        new IndependentParts(
+            placed, this.cib, services.keySet(), disks, /* ignoresBalancing= */ false);
+    boolean balances = IndependentParts.balancesLoad(placed);
+    this.hasEquivalentFailures =
+        !IndependentParts.isCoupled(placed)
+            && (!balances || services.size() > MAX_BALANCED_SERVICES);
+    this.fastParts =
+        balances && hasEquivalentFailures
+            ? new IndependentParts(
+                placed, this.cib, services.keySet(), disks, /* ignoresBalancing= */ true)
+            : parts;
   }
 
   /** Returns the services that are not running even before any failure. */
@@ -174,12 +209,13 @@ public final class FailureReport {
   }
 
   private Optional<FailureForecast> regression(FailureCase failure, FailureReport before) {
-    FailureForecast now = forecast(failure);
+    FailureForecast now = forecast(failure, Search.FAST);
     if (now.survived()) {
       return Optional.empty();
     }
     FailureForecast then =
-        before.forecast(before.failures.getOrDefault(now.failure(), FailureCase.NOTHING));
+        before.forecast(
+            before.failures.getOrDefault(now.failure(), FailureCase.NOTHING), Search.FAST);
     return Optional.of(now.beyond(then, before.services.keySet()))
         .filter(added -> !added.survived());
   }
@@ -196,12 +232,20 @@ public final class FailureReport {
 
   /** Returns the forecasts for all pairs of failures, most severe first, without remedies. */
   public List<FailureForecast> pairs() {
+    return pairs(Progress.NONE);
+  }
+
+  /** Like {@link #pairs()}, but reports its progress. */
+  public List<FailureForecast> pairs(Progress progress) {
     List<FailureCase> singles = scenarios.all();
     List<FailureCase> pairs = new ArrayList<>(scenarios.doubleFailures());
     for (int i = 0; i < singles.size(); i++) {
       singles.subList(i + 1, singles.size()).stream().map(singles.get(i)::and).forEach(pairs::add);
     }
-    return pairs.parallelStream().map(this::forecast).sorted().toList();
+    Runnable done = progress.counter(pairs.size());
+    return inParallel(pairs, failure -> forecaster.forecast(failure, parts), done).stream()
+        .sorted()
+        .toList();
   }
 
   /**
@@ -209,39 +253,90 @@ public final class FailureReport {
    * parallel, each on its own copy of the cluster.
    */
   public List<FailureForecast> singles() {
-    Remedies remedies = new Remedies(cluster, serviceFailures.unmonitored());
-    Map<Step.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
-    return scenarios.all().parallelStream()
-        .map(
-            failure -> {
-              FailureForecast forecast = forecast(failure);
-              return forecast.survived() && forecast.restarted().isEmpty()
-                  ? forecast
-                  : forecast.withRemedy(remedy(failure, forecast, remedies, remediedReports));
-            })
-        .sorted()
-        .toList();
+    return singles(Search.FAST, Progress.NONE);
   }
 
-  private String remedy(
+  /** Like {@link #singles()}, but selects how much is simulated, and reports its progress. */
+  public List<FailureForecast> singles(Search search, Progress progress) {
+    Remedies remedies = new Remedies(cluster, serviceFailures.unmonitored());
+    Map<Step.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
+    Function<FailureCase, FailureForecast> simulate =
+        failure -> forecastWithRemedy(failure, search, remedies, remediedReports);
+    EquivalentFailures equivalent = equivalentFailures(search);
+    List<FailureCase> all = scenarios.all();
+    Runnable done = progress.counter(all.size());
+    Map<Boolean, List<FailureCase>> represented =
+        all.stream().collect(Collectors.partitioningBy(equivalent::isRepresented));
+    List<FailureForecast> forecasts =
+        new ArrayList<>(inParallel(represented.get(false), simulate, done));
+    Map<String, FailureForecast> simulated = new HashMap<>();
+    forecasts.forEach(forecast -> simulated.put(forecast.failure(), forecast));
+    forecasts.addAll(
+        inParallel(
+            represented.get(true),
+            failure ->
+                equivalent.forecast(failure, simulated).orElseGet(() -> simulate.apply(failure)),
+            done));
+    return forecasts.stream().sorted().toList();
+  }
+
+  private EquivalentFailures equivalentFailures(Search search) {
+    return search == Search.FAST && hasEquivalentFailures
+        ? new EquivalentFailures(
+            ResourceUnits.of(cib.getOrCreateChild("configuration"), disks),
+            new UnitShapes(cluster, durations, disks),
+            serviceFailures,
+            fastParts)
+        : EquivalentFailures.NONE;
+  }
+
+  /** Each thread takes the next failure, because the expensive ones are adjacent in the list. */
+  private static List<FailureForecast> inParallel(
+      List<FailureCase> failures, Function<FailureCase, FailureForecast> forecast, Runnable done) {
+    FailureForecast[] forecasts = new FailureForecast[failures.size()];
+    AtomicInteger next = new AtomicInteger();
+    IntStream.range(0, forecasts.length)
+        .parallel()
+        .forEach(
+            unused -> {
+              int index = next.getAndIncrement();
+              forecasts[index] = forecast.apply(failures.get(index));
+              done.run();
+            });
+    return List.of(forecasts);
+  }
+
+  private FailureForecast forecastWithRemedy(
       FailureCase failure,
-      FailureForecast baseline,
+      Search search,
       Remedies remedies,
       Map<Step.Change, Optional<FailureReport>> remediedReports) {
-    for (Step remedy : remedies.of(failure)) {
+    FailureForecast forecast = forecast(failure, search);
+    if (forecast.survived() && forecast.restarted().isEmpty()) {
+      return forecast;
+    }
+    List<String> harmed =
+        Stream.of(forecast.stopped(), forecast.multipleActive(), forecast.restarted())
+            .flatMap(List::stream)
+            .toList();
+    Predicate<String> isRelevant =
+        id -> search == Search.EXHAUSTIVE || fastParts.mayAffect(id, harmed);
+    for (Step remedy : remedies.of(failure, isRelevant)) {
       Optional<FailureReport> report =
           remediedReports.computeIfAbsent(remedy.change(), this::after);
-      if (report.isPresent() && report.get().forecastAgain(failure).isBetterThan(baseline)) {
-        return remedy.command();
+      if (report.isPresent()
+          && report.get().forecastAgain(failure, search).isBetterThan(forecast)) {
+        return forecast.withRemedy(remedy.command());
       }
     }
-    return null;
+    return forecast;
   }
 
   /** Simulates a failure from another report. A new monitor changes how it is injected. */
-  private FailureForecast forecastAgain(FailureCase failure) {
+  private FailureForecast forecastAgain(FailureCase failure, Search search) {
     return forecast(
-        failure.failed().isEmpty() ? failure : failures.getOrDefault(failure.name(), failure));
+        failure.failed().isEmpty() ? failure : failures.getOrDefault(failure.name(), failure),
+        search);
   }
 
   /** Returns the report for the cluster with a remedy applied; empty if it cannot be applied. */
@@ -256,60 +351,16 @@ public final class FailureReport {
     changed.child("configuration").detach();
     changed.insert(0, edit.result());
     try {
-      return Optional.of(new FailureReport(changed, now, cluster.policies, runtimeFacts));
+      return Optional.of(
+          new FailureReport(changed, now, cluster.policies, runtimeFacts, witnessVotes));
     } catch (CibException e) {
       throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
     }
   }
 
-  /**
-   * Simulates a failure. If the lost nodes might still be running in another partition, also
-   * simulates that partition.
-   */
-  private FailureForecast forecast(FailureCase failure) {
-    FailureForecast forecast = simulateAffectedParts(failure);
-    return votes
-        .fromOtherPartition(failure)
-        .map(other -> forecast.withMultipleActive(simulateAffectedParts(other).multipleActive()))
-        .orElse(forecast);
-  }
-
-  /**
-   * Simulates a failure on a CIB that contains only the affected {@link IndependentParts}. If a
-   * node is fenced, the other parts on that node are affected too, so the simulation is repeated
-   * with them.
-   */
-  private FailureForecast simulateAffectedParts(FailureCase failure) {
-    boolean quorate = votes.isQuorate(failure.nodes());
-    Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());
-    while (true) {
-      Element document = parts.excerpt(affected);
-      if (!quorate) {
-        document.set("have-quorum", "0");
-      }
-      FailureSimulation simulation = new FailureSimulation(now, durations).countingVotes(votes);
-      Map<String, Set<String>> after =
-          simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
-      if (watchdogsResetMembers(document)) {
-        after.values().forEach(nodes -> nodes.removeAll(votes.nodes()));
-      }
-      if (!affected.addAll(
-          simulation.hasClusterWideEffect() ? parts.all() : parts.on(simulation.fenced()))) {
-        FailureForecast forecast =
-            consequences.of(failure, simulation, parts.services(affected), after);
-        List<String> stopped = forecast.stopped().stream().limit(MAX_CAUSES).toList();
-        return stopped.isEmpty()
-            ? forecast
-            : forecast.withCauses(Explainer.of(document, policies, now).outageCauses(stopped));
-      }
-    }
-  }
-
-  /** A member that keeps resources without quorum is reset, even under {@code freeze} (L-32). */
-  private boolean watchdogsResetMembers(Element afterFailure) {
-    return "0".equals(afterFailure.get("have-quorum"))
-        && cluster.options().haveWatchdog
-        && new WatchdogOptions(ClusterProperties.of(cib, now)::value).isActive();
+  private FailureForecast forecast(FailureCase failure, Search search) {
+    boolean ofService = failure.failed().stream().anyMatch(services::containsKey);
+    return forecaster.forecast(failure, search == Search.FAST && ofService ? fastParts : parts);
   }
 
   /**
@@ -337,11 +388,7 @@ public final class FailureReport {
    */
   public SurvivalVerdict verdict(List<FailureForecast> forecasts, String kind) {
     return UnwritableMembers.correct(
-        simulatedVerdict(forecasts, kind),
-        cib,
-        runtimeFacts,
-        votes.nodes(),
-        /* witnessVotes= */ true);
+        simulatedVerdict(forecasts, kind), cib, runtimeFacts, votes.nodes(), witnessVotes);
   }
 
   private SurvivalVerdict simulatedVerdict(List<FailureForecast> forecasts, String kind) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -27,14 +28,19 @@ final class IndependentParts {
 
   private final Element cib;
   private final boolean singlePart;
-  private final Map<String, String> parents = new HashMap<>();
+  private final boolean ignoresBalancing;
+  private final DisjointSets sets = new DisjointSets();
   private final Map<String, Set<String>> onNodes = new HashMap<>();
   private final Map<String, List<String>> services = new HashMap<>();
   private final Set<String> devices = new HashSet<>();
+  private final Set<String> attributeWriters = new HashSet<>();
   private final Set<String> all = new TreeSet<>();
 
   /** The part of each top-level resource, constraint and resource history in the CIB. */
   private final Map<Element, String> owners = new HashMap<>();
+
+  /** See {@link #precedingLoad}; by part. */
+  private final Map<String, Map<String, Integer>> precedingLoads = new HashMap<>();
 
   /**
    * Computes the parts of a cluster.
@@ -43,11 +49,18 @@ final class IndependentParts {
    * @param cib the CIB that it was observed from; it must not be modified afterwards
    * @param running the running services
    * @param together groups of resources that affect each other without a constraint
+   * @param ignoresBalancing whether to keep parts separate although a move in one of them can move
+   *     the services of another one to balance the load; see {@link #balancesLoad}
    */
   IndependentParts(
-      Cluster cluster, Element cib, Collection<String> running, Collection<List<String>> together) {
+      Cluster cluster,
+      Element cib,
+      Collection<String> running,
+      Collection<List<String>> together,
+      boolean ignoresBalancing) {
     this.cib = cib;
-    this.singlePart = isSinglePart(cluster);
+    this.singlePart = isCoupled(cluster) || (!ignoresBalancing && balancesLoad(cluster));
+    this.ignoresBalancing = ignoresBalancing;
     Element configuration = cib.getOrCreateChild("configuration");
     for (Element top : configuration.getOrCreateChild("resources").children()) {
       top.walk(child -> connect(top.id(), child.get("template")));
@@ -58,10 +71,9 @@ final class IndependentParts {
       tag.children().forEach(child -> connect(tag.id(), child.id()));
     }
     for (Element constraint : configuration.getOrCreateChild("constraints").children()) {
-      List<String> named = named(constraint);
-      named.forEach(id -> connect(named.get(0), id));
+      sets.connect(named(constraint));
     }
-    together.forEach(names -> names.forEach(id -> connect(names.get(0), id)));
+    together.forEach(sets::connect);
     for (Resource top : cluster.resources) {
       for (Primitive primitive : top.primitives()) {
         if (primitive.config.fenceDevice()) {
@@ -69,6 +81,9 @@ final class IndependentParts {
           continue;
         }
         all.add(part(top.id));
+        if (AgentAttributes.areSetBy(primitive.config.agent().type())) {
+          attributeWriters.add(part(top.id));
+        }
         for (Node node : primitive.seen.activeOn) {
           onNodes.computeIfAbsent(node.name, key -> new HashSet<>()).add(part(top.id));
         }
@@ -85,18 +100,55 @@ final class IndependentParts {
     for (Element constraint : configuration.childrenOf("constraints")) {
       named(constraint).stream().findFirst().ifPresent(id -> owners.put(constraint, part(id)));
     }
-    // Compress all paths now, so that concurrent lookups only read the map.
-    List.copyOf(parents.keySet()).forEach(this::part);
+    if (ignoresBalancing) {
+      countPrecedingLoads(cluster);
+    }
+    sets.compress();
   }
 
-  /** Returns whether any resource may affect any other, so that all of them form a single part. */
-  private static boolean isSinglePart(Cluster cluster) {
+  /** The scheduler assigns resources in this order. Every excerpt has the fence devices. */
+  private void countPrecedingLoads(Cluster cluster) {
+    Map<String, Integer> counts = new HashMap<>();
+    cluster.nodes.stream().filter(Node::available).forEach(node -> counts.put(node.name, 0));
+    for (Resource top : cluster.resources) {
+      if (!devices.contains(part(top.id))) {
+        int least = counts.values().stream().min(Integer::compare).orElse(0);
+        counts.replaceAll((node, count) -> count - least);
+        precedingLoads.putIfAbsent(part(top.id), Map.copyOf(counts));
+        top.primitives().stream()
+            .map(primitive -> primitive.placement.assigned())
+            .filter(Objects::nonNull)
+            .forEach(node -> counts.computeIfPresent(node.name, (name, count) -> count + 1));
+      }
+    }
+  }
 
+  /**
+   * Returns how many more resources than on the least loaded node are assigned to each node before
+   * the part of a service. That decides ties between nodes. Empty unless balancing is ignored.
+   */
+  Map<String, Integer> precedingLoad(String service) {
+    return precedingLoads.getOrDefault(part(service.split(" ")[0]), Map.of());
+  }
+
+  /** Returns the {@link #precedingLoad} of a failed service if an excerpt omits other parts. */
+  Map<String, Integer> omittedLoad(FailureCase failure, Set<String> retained) {
+    return retained.containsAll(all)
+        ? Map.of()
+        : failure.failed().stream().findAny().map(this::precedingLoad).orElse(Map.of());
+  }
+
+  /** Returns whether any service of a scheduled cluster may move just to balance the load. */
+  static boolean balancesLoad(Cluster cluster) {
+    return cluster.primitives().stream().anyMatch(IndependentParts::movesForBalance);
+  }
+
+  /** Returns whether any resource may stop any other, so that all of them form a single part. */
+  static boolean isCoupled(Cluster cluster) {
     Element configuration = cluster.cib.getOrCreateChild("configuration");
     return cluster.policies.user().isPresent()
         || cluster.options().placementStrategy != Options.Placement.DEFAULT
         || cluster.nodes.stream().anyMatch(node -> node.remote)
-        || cluster.primitives().stream().anyMatch(IndependentParts::movesForBalance)
         || !configuration.findAll(IndependentParts::isOnFailStandby).isEmpty();
   }
 
@@ -127,7 +179,7 @@ final class IndependentParts {
    * Returns the resources, tags and templates that a constraint names; empty if it uses a resource
    * pattern.
    */
-  private static List<String> named(Element constraint) {
+  static List<String> named(Element constraint) {
     List<String> names = new ArrayList<>();
     constraint.walk(
         child -> {
@@ -144,21 +196,13 @@ final class IndependentParts {
 
   private void connect(String one, String other) {
     if (other != null) {
-      parents.put(part(one), part(other));
+      sets.connect(one, other);
     }
   }
 
   /** Returns the name of the part that contains an id, which is the id's union-find root. */
   private String part(String id) {
-    String last = id;
-    for (String next = parents.get(last); next != null && !next.equals(last); ) {
-      last = next;
-      next = parents.get(last);
-    }
-    if (!last.equals(parents.getOrDefault(id, id))) {
-      parents.put(id, last);
-    }
-    return last;
+    return sets.root(id);
   }
 
   /** Returns the parts that a failure affects directly. */
@@ -170,6 +214,14 @@ final class IndependentParts {
     affected.addAll(on(failure.affectedNodes()));
     failure.failed().forEach(name -> affected.add(part(name.split(" ")[0])));
     return affected;
+  }
+
+  /** Returns whether the placement of a resource can affect any of the given services. */
+  boolean mayAffect(String resource, Collection<String> others) {
+    String part = part(resource);
+    return devices.contains(part)
+        || attributeWriters.contains(part)
+        || others.stream().anyMatch(name -> part.equals(part(name.split(" ")[0])));
   }
 
   /** Returns the parts that have services on any of the given nodes. */
@@ -193,7 +245,21 @@ final class IndependentParts {
 
   /** Returns a copy of the CIB that contains only the given parts and the fence devices. */
   Element excerpt(Set<String> parts) {
-    return copy(cib, FailureCase.union(parts, devices));
+    Element excerpt = copy(cib, FailureCase.union(parts, devices));
+    if (ignoresBalancing) {
+      pinFenceDevices(excerpt);
+    }
+    return excerpt;
+  }
+
+  /** The omitted load would move a device that the scheduler assigns before that load. */
+  private static void pinFenceDevices(Element excerpt) {
+    for (Element top : excerpt.getOrCreateChild("configuration").childrenOf("resources")) {
+      if (top.is("primitive") && "stonith".equals(top.get("class"))) {
+        top.add("meta_attributes", top.id() + "-pinned")
+            .addPair(top.id() + "-pinned-stickiness", "resource-stickiness", "1");
+      }
+    }
   }
 
   private Element copy(Element element, Set<String> retained) {

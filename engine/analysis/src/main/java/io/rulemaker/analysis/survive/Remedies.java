@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,9 @@ final class Remedies {
   private final Cluster cluster;
   private final Map<String, Step> monitors = new HashMap<>();
   private final List<Step> general = new ArrayList<>();
+
+  /** The resource that a general step changes, if it changes only the placement of that one. */
+  private final Map<Step, String> subjects = new HashMap<>();
 
   /**
    * Creates the candidates for a cluster.
@@ -43,12 +47,22 @@ final class Remedies {
     addFencingRemedies();
   }
 
-  /** Returns the candidates for a failure. Each of them changes the configuration. */
-  List<Step> of(FailureCase failure) {
+  /**
+   * Returns the candidates for a failure. Each of them changes the configuration.
+   *
+   * @param isRelevant tests whether a change to a resource can affect the harmed services
+   */
+  List<Step> of(FailureCase failure, Predicate<String> isRelevant) {
     return Stream.concat(
             failure.failed().stream().filter(monitors::containsKey).map(monitors::get),
-            general.stream())
+            general.stream()
+                .filter(step -> subjects.get(step) == null || isRelevant.test(subjects.get(step))))
         .toList();
+  }
+
+  private void addFor(String resource, Step step) {
+    general.add(step);
+    subjects.put(step, resource);
   }
 
   private void addPlacementRemedies() {
@@ -57,10 +71,10 @@ final class Remedies {
         .filter(each -> each.get("id", "").startsWith("cli-"))
         .map(each -> each.get("rsc"))
         .distinct()
-        .forEach(resource -> general.add(Step.clear(resource)));
+        .forEach(resource -> addFor(resource, Step.clear(resource)));
     for (Resource resource : cluster.resources) {
       if (resource instanceof Clone && !"true".equals(resource.config.meta("interleave"))) {
-        general.add(Step.meta(resource.id, "interleave", "true"));
+        addFor(resource.id, Step.meta(resource.id, "interleave", "true"));
       }
     }
     for (List<String> disk : SharedDisks.of(cluster)) {

@@ -12,7 +12,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -140,22 +139,22 @@ final class ServiceFailures {
     return !unmonitored.containsKey(service) && !ignored.contains(service);
   }
 
-  /**
-   * Returns the failure scenarios of all services. If the cluster never reacts to the failure of a
-   * service, the service gets only the "fails once" scenario.
-   */
+  /** Returns the failure scenarios of all services. */
   List<FailureCase> all() {
-    List<FailureCase> failures = new ArrayList<>();
-    for (String name : services.keySet()) {
-      if (!name.contains(" ")) {
-        failures.add(singleFailure(name));
-        if (isHandled(name)) {
-          failures.add(permanentFailure(name));
-          failures.add(hanging(name));
-        }
-      }
+    return services.keySet().stream().flatMap(name -> of(name).stream()).toList();
+  }
+
+  /**
+   * Returns the failure scenarios of a service; none for a role, or if it is not running. If the
+   * cluster never reacts to its failure, it gets only the "fails once" scenario.
+   */
+  List<FailureCase> of(String service) {
+    if (service.contains(" ") || !services.containsKey(service)) {
+      return List.of();
     }
-    return failures;
+    return isHandled(service)
+        ? List.of(singleFailure(service), permanentFailure(service), hanging(service))
+        : List.of(singleFailure(service));
   }
 
   private FailureCase singleFailure(String service) {

@@ -23,13 +23,16 @@ final class SurvivingVotes {
   private final Cluster cluster;
   private final List<String> nodes;
   private final QuorumCounter counter;
+  private final boolean witnessVotes;
 
   /**
    * Creates the vote count of a cluster.
    *
    * @param settings the quorum settings; null for the defaults of a new cluster
+   * @param witnessVotes whether the vote of the witness, if there is one, is available
    */
-  SurvivingVotes(Cluster cluster, QuorumCounter.Settings settings) {
+  SurvivingVotes(Cluster cluster, QuorumCounter.Settings settings, boolean witnessVotes) {
+    this.witnessVotes = witnessVotes;
     this.cluster = cluster;
     List<Node> members = cluster.nodes.stream().filter(node -> !node.remote).toList();
     this.nodes = members.stream().filter(Node::online).map(node -> node.name).toList();
@@ -65,14 +68,14 @@ final class SurvivingVotes {
   }
 
   boolean includesWitness() {
-    return counter.voters().includesWitness();
+    return witnessVotes && counter.voters().includesWitness();
   }
 
   /** Returns whether the cluster keeps quorum after losing the given voters. */
   boolean isQuorate(Collection<String> lost) {
     Set<String> present = new TreeSet<>(nodes);
     present.removeAll(lost);
-    if (!lost.contains(WITNESS)) {
+    if (witnessVotes && !lost.contains(WITNESS)) {
       counter.voters().members().stream().filter(Voters::isWitness).forEach(present::add);
     }
     return counter.enough(present);

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +76,20 @@ class DegradedClusterForecastTest {
     FailureForecast degraded = Forecasts.of(text, "n2").named("node n1 loses power");
     assertEquals(List.of("n1"), degraded.unfenceable());
     assertEquals(List.of("web"), degraded.stopped());
+  }
+
+  @Test
+  void witnessThatIsDownGivesNoVote() throws CibException {
+    Element cib = Forecasts.cib("node n1\nnode n3\nproperty witness=w:7820\n" + DEVICE + SERVICES);
+    for (boolean witnessVotes : List.of(true, false)) {
+      FailureReport report =
+          new FailureReport(
+              cib, Forecasts.NOW, PolicySet.builtIn(), RuntimeFacts.UNKNOWN, witnessVotes);
+      Forecasts forecasts = new Forecasts(report, report.singles());
+      List<String> stopped = witnessVotes ? List.of() : List.of("db", "web");
+      assertEquals(stopped, forecasts.stoppedIf("node n1 loses power"));
+      assertEquals(stopped, forecasts.stoppedIf(HANG));
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.List;
 
 /** The forecasts for all single failures of a cluster in a test. */
 record Forecasts(FailureReport report, List<FailureForecast> all) {
+  static final long NOW = 1_800_000_000L;
   static final String THREE_NODES = "node n1\nnode n2\nnode n3\n";
 
   /** Analyzes a crmsh configuration in which the given members are down and fenced. */
@@ -29,7 +30,7 @@ record Forecasts(FailureReport report, List<FailureForecast> all) {
   }
 
   static FailureReport report(Element cib) throws CibException {
-    return new FailureReport(cib, 1_800_000_000L, PolicySet.builtIn(), RuntimeFacts.UNKNOWN);
+    return new FailureReport(cib, NOW, PolicySet.builtIn(), RuntimeFacts.UNKNOWN);
   }
 
   FailureForecast named(String failure) {
