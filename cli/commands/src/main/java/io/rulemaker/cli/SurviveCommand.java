@@ -3,6 +3,8 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.analysis.survive.Progress;
+import io.rulemaker.analysis.survive.Search;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Program;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,12 +50,21 @@ final class SurviveCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Also show failures that cause no outage.")
   private boolean all;
 
+  @Option(
+      names = "--exhaustive",
+      description =
+          "Simulate equivalent failures separately, and list every service that moves only to"
+              + " balance the load. Slow in a large cluster.")
+  private boolean exhaustive;
+
   @Override
   public Integer call() throws CibException {
     Element cib = input.read();
     FailureReport report;
     try {
-      report = new FailureReport(cib, input.now(cib), input.policies(), input.runtimeFacts());
+      report =
+          new FailureReport(
+              cib, input.now(cib), input.policies(), input.runtimeFacts(), input.witnessVotes());
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
@@ -60,20 +72,26 @@ final class SurviveCommand implements Callable<Integer> {
       String skipped = String.join(", ", report.idle());
       input.output.console.error("Skipped services that are not running: " + skipped);
     }
-    List<FailureForecast> forecasts = pairs ? report.pairs() : report.singles();
+    Progress progress =
+        System.console() != null && input.output.isText()
+            ? new ForecastProgress(input.output.console.err())
+            : Progress.NONE;
+    Search search = exhaustive ? Search.EXHAUSTIVE : Search.FAST;
+    List<FailureForecast> forecasts =
+        pairs ? report.pairs(progress) : report.singles(search, progress);
     String kind = pairs ? "double failure" : "single failure";
     SurvivalVerdict verdict = report.verdict(forecasts, kind);
     List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + verdict));
     for (FailureForecast forecast : forecasts) {
       if (all || !forecast.survived() || forecast.remedy() != null) {
-        describe(forecast, lines);
+        describe(forecast, report, lines);
       }
     }
     input.output.show(forecasts, lines);
     return verdict.negative() || !report.down().isEmpty() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
-  private static void describe(FailureForecast forecast, List<String> lines) {
+  private static void describe(FailureForecast forecast, FailureReport report, List<String> lines) {
     lines.add("");
     lines.add(forecast.failure());
     describe(lines, "stops", forecast.stopped());
@@ -85,7 +103,10 @@ final class SurviveCommand implements Callable<Integer> {
         lines,
         "estimated downtime",
         forecast.downtimeSeconds().entrySet().stream().map(SurviveCommand::seconds).toList());
-    describe(lines, "runs on fewer nodes", forecast.degraded());
+    Map<Boolean, List<String>> degraded =
+        forecast.degraded().stream().collect(Collectors.partitioningBy(report::isExpendable));
+    describe(lines, "runs on fewer nodes", degraded.get(false));
+    describe(lines, "expendable, and stops on some or all nodes", degraded.get(true));
     if (forecast.remedy() != null) {
       lines.add("  suggested fix: " + Program.NAME + " " + forecast.remedy());
     } else if (forecast.advice() != null && !forecast.survived()) {
