@@ -39,6 +39,8 @@ final class FailureSimulation implements SimulationListener {
   /** The maximum number of transitions to simulate while waiting for the cluster to converge. */
   private static final int MAX_TRANSITIONS = 32;
 
+  private static final double HANDOVER_SECONDS = 1.1;
+
   private final long now;
   private final EstimatedDurations durations;
 
@@ -202,7 +204,7 @@ final class FailureSimulation implements SimulationListener {
     return spans;
   }
 
-  /** Returns how long the members take to notice that an action has fenced their live leader. */
+  /** Returns how long a live leader takes to hand over before an action fences it. */
   private double handoverSeconds(GraphAction action, Node leader) {
     boolean fencesLeader =
         action.isFencing()
@@ -210,7 +212,7 @@ final class FailureSimulation implements SimulationListener {
             && leader != null
             && leader.name.equals(action.node())
             && !failure.nodes().contains(action.node());
-    return fencesLeader ? durations.detectionSeconds() : 0;
+    return fencesLeader ? HANDOVER_SECONDS : 0;
   }
 
   @Override
