@@ -139,6 +139,7 @@ class StandingTest {
     cluster.startAll();
     cluster.settle();
     cluster.machine("b").ask(new Command.FenceNow(target, "reboot"));
+    cluster.until(() -> !cluster.fenced.isEmpty());
     cluster.run(500);
     cluster.setProperty("maintenance-mode", "true");
     cluster.run(20_000);

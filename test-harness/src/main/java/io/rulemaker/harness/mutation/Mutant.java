@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param witness whether to simulate only clusters with a witness
  * @param executors whether to simulate only clusters with executors
  * @param bus the only bus to simulate; null for either
- * @param run the kind of simulation: faults, liveness or disturbances
+ * @param run the kind of simulation: faults, liveness, disturbances or plans
  * @param test the scripted test to run if no seed notices the mutant, as {@code Class#method}; or
  *     null
  * @param reason why no seed can notice the mutant, so that only its test runs; or null
@@ -56,8 +56,8 @@ public record Mutant(
         "a mutant requires 'safeguard', 'section' and 'edits'");
     require(bus == null || bus.matches("jgroups|kafka"), "'bus' must be jgroups or kafka");
     require(
-        run.matches("faults|liveness|disturbances"),
-        "'run' must be faults, liveness or disturbances");
+        run.matches("faults|liveness|disturbances|plans"),
+        "'run' must be faults, liveness, disturbances or plans");
     require(!(witness && run.equals("liveness")), "'witness' does not apply to liveness runs");
     require(test == null || test.matches("[\\w.]+#\\w+"), "'test' must have the form Class#method");
     require(reason == null || test != null, "'reason' requires 'test'");

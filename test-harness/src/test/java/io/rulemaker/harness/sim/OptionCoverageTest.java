@@ -45,6 +45,7 @@ class OptionCoverageTest {
           entry(
               "description|pe-.*-series-max|record-pending|timestamp-format|enable-acl",
               "They affect only what is recorded, or who may send a command."),
+          entry("expendable", "It affects only the verdict of a forecast."),
           entry("container.*|remote-.*", "The simulator has no bundles or guest nodes."),
           entry(
               "(clone|promoted)-node-max|collocated|enabled",
