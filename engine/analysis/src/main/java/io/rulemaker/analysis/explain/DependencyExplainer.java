@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +60,9 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
               "it waits for %s to %s; %s"
                   .formatted(
                       awaited.resource.id,
-                      completed == null ? awaited.operation() : completed,
+                      Tasks.isNotification(awaited.task())
+                          ? "send its notifications"
+                          : completed == null ? awaited.operation() : completed,
                       cause.text()));
     }
   }

@@ -24,7 +24,7 @@ final class AgentAttributes {
 
   private record Slot(String node, String attribute) {}
 
-  /** What the stopped connectivity agents had measured. A restart does not repair the network. */
+  /** What the stopped agents had measured. A restart repairs neither a network nor a replica. */
   private final Map<Slot, String> measured = new HashMap<>();
 
   /**
@@ -80,6 +80,19 @@ final class AgentAttributes {
         new Slot(name, score), slot -> starts && node != null && node.attribute(score) == null)) {
       String value = action.is(Task.PROMOTE) ? PROMOTED_SCORE : UNPROMOTED_SCORE;
       status.nodeState(name).setAttribute(score, action.is(Task.STOP) ? null : value);
+    } else if (action.is(Task.STOP) || starts) {
+      keepWhileStopped(new Slot(name, score), starts, status.nodeState(name));
+    }
+  }
+
+  /** An agent removes its score when it stops. A restart is assumed to give the same one. */
+  private void keepWhileStopped(Slot slot, boolean starts, NodeState node) {
+    String value = starts ? measured.remove(slot) : node.attribute(slot.attribute());
+    if (value != null && starts) {
+      node.setAttribute(slot.attribute(), value);
+    } else if (value != null) {
+      measured.put(slot, value);
+      node.setAttribute(slot.attribute(), null);
     }
   }
 

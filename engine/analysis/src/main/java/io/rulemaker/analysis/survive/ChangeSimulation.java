@@ -14,10 +14,12 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.summary.TransitionSummary;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +39,7 @@ public final class ChangeSimulation {
   private final List<String> actions = new ArrayList<>();
   private final List<String> reasons = new ArrayList<>();
 
+  private final Set<List<String>> blocked = new HashSet<>();
   private Map<String, Set<String>> after;
 
   /**
@@ -61,17 +64,27 @@ public final class ChangeSimulation {
   public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts) {
     this.cib = cib.copy();
     this.now = now;
+    Cluster observed = new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now));
     this.simulation =
-        new FailureSimulation(
-            now,
-            new EstimatedDurations(cib, runtimeFacts),
-            decision -> {
-              actions.addAll(decision.summary().lines());
-              actions.addAll(monitorChanges(decision));
-            });
-    this.before =
-        ServiceLocations.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
+        new FailureSimulation(now, new EstimatedDurations(cib, runtimeFacts), this::list)
+            .countingVotes(
+                new SurvivingVotes(observed, runtimeFacts.quorum(), /* witnessVotes= */ true));
+    this.before = ServiceLocations.of(observed);
     this.after = before;
+  }
+
+  /** Lists the actions of a decision. Every later decision repeats its blocked ones. */
+  private void list(Decision decision) {
+    TransitionSummary summary = decision.summary();
+    List<TransitionSummary.Row> rows =
+        summary.rows().stream()
+            .filter(
+                row ->
+                    !row.blocked()
+                        || blocked.add(List.of(row.kind(), row.resource().id, row.details())))
+            .toList();
+    actions.addAll(new TransitionSummary(summary.fencings(), rows).lines());
+    actions.addAll(monitorChanges(decision));
   }
 
   /**
@@ -82,8 +95,17 @@ public final class ChangeSimulation {
   public void submit(Event event, PolicySet policies) {
     if (event instanceof Event.FencingFinished fencing) {
       simulation.fence(fencing.request().target());
+      if (!simulation.isQuorate()) {
+        cib.set("have-quorum", "0");
+      }
     }
-    record(event, policies);
+    // The probes after a refresh are assumed to find what is known, but simulated ones find
+    // nothing.
+    record(
+        event instanceof Event.HistoryCleared cleared
+            ? new Event.HistoryCleared(cleared.resource(), cleared.node(), true)
+            : event,
+        policies);
     Explainer explainer = Explainer.of(cib, policies, now);
     explainer.actionCauses().forEach(cause -> reasons.add(cause.sentence()));
     clearFailCounts(explainer.decision());

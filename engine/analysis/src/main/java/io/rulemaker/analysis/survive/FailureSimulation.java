@@ -125,6 +125,10 @@ final class FailureSimulation implements SimulationListener {
         break; // The cluster would retry the fencing forever.
       }
       cluster = simulation.advance(cluster.get());
+      if (cluster.isPresent() && executable.actions().stream().allMatch(GraphAction::isPseudo)) {
+        // Only a guest that went down with its host can have changed.
+        return ServiceLocations.of(cluster.get());
+      }
     }
     return services;
   }
@@ -324,6 +328,11 @@ final class FailureSimulation implements SimulationListener {
   void fence(String node) {
     fenced.merge(node, clock, Math::min);
     clock += durations.fencingSeconds();
+  }
+
+  /** Returns whether enough votes remain without the nodes that have been fenced. */
+  boolean isQuorate() {
+    return isQuorateWithout.test(fenced.keySet());
   }
 
   /** Returns the nodes whose fencing was requested, even if it cannot succeed. */

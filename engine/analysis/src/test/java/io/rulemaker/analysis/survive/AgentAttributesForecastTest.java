@@ -10,6 +10,24 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the forecasts for clusters whose agents set node attributes. */
 class AgentAttributesForecastTest {
+  @Test
+  void primaryWhoseStorageFailsGivesUpItsScore() throws CibException {
+    Forecasts forecasts =
+        Forecasts.of(
+            Forecasts.THREE_NODES
+                + """
+                primitive power stonith:fence_virsh
+                rsc_defaults resource-stickiness=100 migration-threshold=1
+                primitive storage Dummy op monitor interval=10s
+                clone storage-clone storage meta interleave=true
+                primitive db Stateful op monitor interval=10s role=Promoted op monitor interval=11s
+                clone db-clone db meta promotable=true interleave=true
+                order storage-first Mandatory: storage-clone db-clone
+                """);
+
+    assertEquals(List.of(), forecasts.outages());
+  }
+
   private static final String CLUSTER = THREE_NODES + "primitive power stonith:fence_x\n";
 
   private static final String FLAG =

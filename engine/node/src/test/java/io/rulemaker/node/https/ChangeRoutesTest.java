@@ -144,7 +144,9 @@ class ChangeRoutesTest extends HttpsTest {
     assertTrue(restart.get("effects").toString().contains("\"restarts\""), restart.toString());
     JsonNode fence = predict("/nodes/fence", "{'node':'n1'}");
     assertEquals("[\"n1\"]", fence.get("fenced").toString(), fence.toString());
-    assertTrue(fence.at("/effects/0/downtimeSeconds").asInt() >= 5, fence.toString());
+    // A third member is down, so this fencing ends the quorum.
+    assertEquals("stops", fence.at("/effects/0/change").asText(), fence.toString());
+    assertTrue(move.get("downtimeSeconds").asInt() > 0, move.toString());
     predict("/nodes/standby", "{'nodes':['n1'],'untilRestart':true}");
     assertEquals(List.of(), cluster.receivedCommands);
   }
