@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.transition.GraphAction;
@@ -37,6 +38,7 @@ final class ExtraOrderings {
     promotions.forEach(this::orderPromotion);
     graph.operations(action -> action.is(Task.DELETE)).forEach(this::orderDeletion);
     orderDeletedResources();
+    orderRestarts();
   }
 
   /** The monitors of the other instances need not wait for the notifications of a promotion. */
@@ -91,17 +93,51 @@ final class ExtraOrderings {
     graph.withoutSuccessorsOf(deletion, stops).forEach(stop -> graph.require(stop, deletion));
   }
 
+  /** A dependent is not stopped for the start of a prerequisite that a probe may find running. */
+  private void orderRestarts() {
+    Set<Integer> stops =
+        graph.operations(GraphAction::isProbe).isEmpty()
+            ? Set.of()
+            : ImpliedRestart.byPrerequisite(cluster).values().stream()
+                .flatMap(List::stream)
+                .map(ImpliedRestart::stop)
+                .collect(Collectors.toSet());
+    if (stops.isEmpty()) {
+      return;
+    }
+    Dependencies dependencies = Dependencies.of(cluster);
+    for (GraphAction stop :
+        graph.operations(each -> stops.contains(each.id()) && !resourceOf(each).hasFailed())) {
+      List<GraphAction> probes =
+          Dependencies.closure(dependencies.prerequisites(), primitiveOf(stop)).stream()
+              .sorted()
+              .flatMap(id -> actionsOf(id).stream())
+              .filter(each -> each.isProbe() && !resourceOf(each).seen.active())
+              .toList();
+      graph.withoutSuccessorsOf(stop, probes).forEach(probe -> graph.advise(probe, stop));
+    }
+  }
+
   /** A deleted resource stops before those on which it depended, although it has no constraints. */
   private void orderDeletedResources() {
     List<GraphAction> stops =
-        graph.operations(action -> action.is(Task.STOP) && resourceOf(action).seen.removed());
+        cluster.actions.stream()
+            .filter(
+                each ->
+                    each.is(Task.STOP)
+                        && each.resource instanceof Primitive
+                        && each.resource.seen.removed())
+            .flatMap(each -> graph.find(each.id).stream()) // A fencing makes it a pseudo-action.
+            .toList();
     if (stops.isEmpty()) {
       return;
     }
     Dependencies dependencies = Dependencies.of(cluster);
     Map<GraphAction, List<GraphAction>> awaited = new LinkedHashMap<>();
     for (GraphAction stop : stops) {
-      Dependencies.closure(dependencies.prerequisites(), primitiveOf(stop)).stream()
+      Dependencies.closure(
+              dependencies.prerequisites(), InstanceIds.stripInstanceNumber(resourceOf(stop).id))
+          .stream()
           .sorted()
           .flatMap(id -> actionsOf(id).stream())
           .filter(each -> Tasks.deactivates(each.type()) || each.is(Task.MIGRATE_TO))

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -56,6 +57,11 @@ final class GraphEditor {
         .map(Synapse::action)
         .filter(action -> action.isResourceOperation() && condition.test(action))
         .toList();
+  }
+
+  /** Returns the action with an ID, if it is in the graph. */
+  Optional<GraphAction> find(int id) {
+    return Optional.ofNullable(synapses.get(id)).map(Synapse::action);
   }
 
   boolean contains(ActionHead action) {

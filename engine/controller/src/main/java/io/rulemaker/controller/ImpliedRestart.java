@@ -51,7 +51,7 @@ public record ImpliedRestart(Task cause, int stop, String resource, String node)
   }
 
   /** Returns the activations that force a start of a primitive, or of its group or clone. */
-  private static List<Action> causesOf(Primitive primitive) {
+  static List<Action> causesOf(Primitive primitive) {
     return Stream.<Resource>iterate(primitive, Objects::nonNull, each -> each.parent)
         .flatMap(each -> Actions.withTask(each, Task.START, null).stream())
         .flatMap(start -> start.inputs.stream())

@@ -21,7 +21,7 @@ final class MigrationConflicts {
           && cluster.actions.get(step.id() - 1).resource instanceof Primitive resource
           && resource.mayMigrate()
           && (step.is(Task.MIGRATE_TO)
-              ? isInCycle(step, deadlock) || keepsOldDefinition(resource, cluster)
+              ? isInCycle(step, deadlock) || needsRestart(resource, cluster)
               : startsOverArrival(step, resource))) {
         ids.add(resource.id);
       }
@@ -37,9 +37,12 @@ final class MigrationConflicts {
     return !deadlock.executable().contains(migration.id()) && !deadlock.mayResolve();
   }
 
-  /** A migration would record the new parameters without applying them. */
-  private static boolean keepsOldDefinition(Primitive resource, Cluster cluster) {
-    return MigrationBans.of(cluster).isRedefined(resource)
+  /** A migration applies no new parameters, and does not replace a restart after a prerequisite. */
+  private static boolean needsRestart(Primitive resource, Cluster cluster) {
+    boolean follows =
+        ImpliedRestart.causesOf(resource).stream()
+            .anyMatch(cause -> cause.resource instanceof Primitive && !cause.pseudo());
+    return (follows || MigrationBans.of(cluster).isRedefined(resource))
         && resource.seen.pendingTask() != Task.MIGRATE_TO;
   }
 

@@ -36,6 +36,9 @@ final class ObligationRecorder {
   /** The histories that have gained a notification since the last decision. */
   private final Set<OperationHistory> recent = new HashSet<>();
 
+  /** The owed notifications that a running action delivers. One that was sent earlier does not. */
+  private final Map<OperationHistory, Set<String>> sent = new HashMap<>();
+
   ObligationRecorder(WorkingCib cib) {
     this.cib = cib;
   }
@@ -53,6 +56,13 @@ final class ObligationRecorder {
         histories(restart.resource(), restart.node()).stream()
             .filter(OperationHistory::mayRunService)
             .forEach(history -> add(RESTART, history, Set.of(running.primitive())));
+      }
+    }
+    if (action.is(Task.NOTIFY) && "post".equals(action.meta().get("notify_type"))) {
+      for (OperationHistory history : histories(action.primitive().id(), action.node())) {
+        Set<String> words = history.get(NOTIFICATIONS);
+        words.retainAll(announcedBy(action.meta()));
+        sent.computeIfAbsent(history, any -> new HashSet<>()).addAll(words);
       }
     }
     if (action.is(Task.MIGRATE_FROM) && running.peer() != null) {
@@ -79,7 +89,11 @@ final class ObligationRecorder {
         remove(RESTART, history, any -> true);
         remove(NOTIFICATIONS, history, any -> true);
       } else if (request.is(Task.NOTIFY) && "post".equals(request.meta().get("notify_type"))) {
-        remove(NOTIFICATIONS, history, announcedBy(request)::contains);
+        Set<String> words = sent.getOrDefault(history, new HashSet<>());
+        remove(
+            NOTIFICATIONS,
+            history,
+            word -> announcedBy(request.meta()).contains(word) && words.remove(word));
       }
       if (stopped || (cib.isConfigured(request.resource()) && !isBusy(history))) {
         remove(PREREQUISITES, history, any -> true);
@@ -92,9 +106,9 @@ final class ObligationRecorder {
     }
   }
 
-  private static List<String> announcedBy(OperationRequest notification) {
-    String task = notification.meta().getOrDefault("notify_operation", "");
-    return Stream.of(notification.meta().getOrDefault("notify_" + task + "_uname", "").split(" "))
+  private static List<String> announcedBy(Map<String, String> meta) {
+    String task = meta.getOrDefault("notify_operation", "");
+    return Stream.of(meta.getOrDefault("notify_" + task + "_uname", "").split(" "))
         .map(node -> new Notification(Task.of(task), node).word())
         .toList();
   }
@@ -120,6 +134,7 @@ final class ObligationRecorder {
           remove(NOTIFICATIONS, history, opposite::equals);
           add(NOTIFICATIONS, history, Set.of(notification.word()));
           recent.add(history);
+          sent.getOrDefault(history, new HashSet<>()).remove(notification.word());
         });
   }
 
@@ -152,6 +167,7 @@ final class ObligationRecorder {
   /** Drops the notifications of the resources that receive none, if those may have changed. */
   void decided(@Nullable TransitionPlan before, TransitionPlan plan) {
     recent.clear();
+    sent.values().removeIf(Set::isEmpty);
     if (before != null
         && plan.dependencies().notified().containsAll(before.dependencies().notified())) {
       return;

@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.status.ForcedStops;
 import io.rulemaker.scheduler.status.MigrationBans;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashSet;
@@ -52,16 +53,19 @@ public final class Planner implements Controller.Decider {
     return decide(observed, PlacementRecorder.NONE, () -> PlacementRecorder.NONE).decision();
   }
 
-  /** Runs the scheduler again for as long as it plans live migrations that must be restarts. */
+  /** Runs the scheduler again for as long as its graph lacks stops that are needed. */
   private <R extends PlacementRecorder> Recorded<R> decide(
       Cluster observed, R recorder, Supplier<R> recorders) {
     Set<String> restarted = new HashSet<>();
+    Set<String> stopped = new HashSet<>();
     Cluster cluster = observed;
     R current = recorder;
     while (true) {
       Decision scheduled = session.decide(cluster, ScoreListener.NONE);
       Deadlock deadlock = Deadlock.of(correct(scheduled));
-      if (!restarted.addAll(MigrationConflicts.in(cluster, deadlock))) {
+      boolean restartsMore = restarted.addAll(MigrationConflicts.in(cluster, deadlock));
+      boolean stopsMore = stopped.addAll(ExposedDependents.in(cluster));
+      if (!restartsMore && !stopsMore) {
         var decision =
             new Decision(cluster, deadlock.graph(), PlannedSummary.of(scheduled, deadlock));
         return new Recorded<>(decision, current);
@@ -69,6 +73,7 @@ public final class Planner implements Controller.Decider {
       current = recorders.get();
       cluster = session.observe(new ClusterSnapshot(cluster.cib, cluster.now), current);
       MigrationBans.apply(cluster, restarted);
+      ForcedStops.apply(cluster, stopped);
     }
   }
 

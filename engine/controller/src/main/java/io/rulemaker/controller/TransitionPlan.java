@@ -20,6 +20,7 @@ import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.status.AttributeAges;
 import io.rulemaker.scheduler.status.FencingLimit;
+import io.rulemaker.scheduler.status.ForcedStops;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashMap;
@@ -41,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param properties the configured cluster properties, by name
  * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
  * @param timeDependent whether custom policies depend on time or events
- * @param placementDependent whether the capacity or custom policies make the placement depend on
- *     where resources run
+ * @param placementDependent whether the capacity, a forced stop or custom policies make the
+ *     placement depend on where resources run
  * @param wakeUpAt when a time condition of a custom policy requires a decision, in epoch seconds; 0
  *     if none does within {@link WakeUp#HORIZON_SECONDS}
  * @param attributeAges the stamps that the leader must store, by node and attribute name
@@ -135,6 +136,7 @@ public record TransitionPlan(
         RecurringDates.recheckAt(cluster),
         dependence.exists(),
         cluster.options().placementStrategy != Options.Placement.DEFAULT
+            || ForcedStops.of(cluster).exist()
             || cluster
                 .policies
                 .user()

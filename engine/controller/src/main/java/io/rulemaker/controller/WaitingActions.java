@@ -116,10 +116,13 @@ public final class WaitingActions {
     return byNode.computeIfAbsent(Objects.toString(node, ""), any -> new ArrayList<>());
   }
 
-  /** Until a live migration is complete, the scheduler can only move its resource by a restart. */
+  /**
+   * Until a live migration is complete, the scheduler can only move its resource by a restart.
+   * Until the stop on its source, the same is true of the guests that are ordered after it.
+   */
   private void preferToRestart(RunningAction step) {
     List<GraphAction> actions = actionsOf(step.primitive());
-    if (actions.stream().anyMatch(each -> each.is(Task.START))
+    if ((step.task() == Task.STOP || actions.stream().anyMatch(each -> each.is(Task.START)))
         && actions.stream().noneMatch(each -> each.is(Task.DELETE))) {
       var stop = new RunningAction(Task.STOP, step.resource(), step.node(), null, false);
       actions.stream()
@@ -196,7 +199,8 @@ public final class WaitingActions {
   private void holdForCapacity(RunningAction running) {
     boolean unaccounted =
         running.task() == Task.MONITOR
-            || (OCCUPYING.contains(running.task()) && !planned.contains(running));
+            || (OCCUPYING.contains(running.task())
+                && (!planned.contains(running) || migrationSteps.containsValue(running)));
     if (unaccounted && dependencies.consumers().contains(running.primitive())) {
       Predicate<GraphAction> consumes =
           each ->

@@ -39,6 +39,36 @@ class HeldActionsTest extends RunningActionSteps {
   }
 
   @Test
+  void prerequisiteOutlastsADeletedResourceThatWasStillStarting() {
+    String order = "order o Mandatory: fs db;";
+    start(FS + DB + order + ban("db", "a", "b", "c"), "start db");
+    configure(FS + DB + order);
+    configure(FS + ban("fs", "a", "b", "c"));
+    cluster.virtual.faultRates().extraMs = request -> request.resource().equals("db") ? 5_000 : 0;
+
+    cluster.until(() -> actions("db").contains("stop b"));
+
+    assertEquals(List.of(), actions("fs"));
+  }
+
+  @Test
+  void prerequisiteOutlastsTheFencingOfADeletedResource() {
+    String fs = FS.replace(": b", ": a");
+    start(fs + DB + "order o Mandatory: fs db", "");
+    cluster.fencingMs = 20_000;
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", "b", "stop", ExitCode.ERROR, false, "a fault", 1));
+
+    configure(fs + ban("fs", "a", "b", "c"));
+
+    assertEquals(List.of(), actions("fs"));
+    finish();
+    assertEquals(List.of("stop a"), actions("fs"));
+  }
+
+  @Test
   void resourcesThatAreDeletedTogetherStopInOrder() {
     start(FS + DB + "group service fs db", "stop db");
 
@@ -172,6 +202,29 @@ class HeldActionsTest extends RunningActionSteps {
     assertEquals(
         List.of("stop", "start"),
         actions("big").stream().map(each -> each.split(" ", -1)[0]).toList());
+  }
+
+  @Test
+  void refreshDoesNotRestartADependent() {
+    start(FS + DB + "group service fs db; order o Mandatory: service web", "monitor fs");
+
+    submit(new Command.SubmitEvent(new Event.HistoryCleared("fs", null, false)));
+    finish();
+
+    assertEquals(List.of(), actions("web"));
+  }
+
+  @Test
+  void guestMigratesAfterItsPrerequisiteDespiteAnotherDecision() {
+    String both = BIG + APP + "order o Mandatory: big app;";
+    String moved = both + ban("big", "a", "b") + ban("app", "a", "b");
+    start(both, "migrate_to big");
+    configure(moved);
+
+    configure(moved + DB);
+    finish();
+
+    assertEquals(List.of("migrate_to b", "migrate_from c", "stop b"), actions("app"));
   }
 
   @Test
