@@ -86,7 +86,8 @@ class SimulationRunTest {
     assertMatchesList(
         LongStream.of(2194005, 2194054, 2197930, 2198239, 2198264),
         seed -> SimulationRun.run(seed, null));
-    assertMatchesList(LongStream.of(2196244, 2199445), seed -> LivenessRun.run(seed, null));
+    assertMatchesList(
+        LongStream.of(2196244, 2199445, 2207517), seed -> LivenessRun.run(seed, null));
   }
 
   /** The other tests cover the listed seeds in their own ranges. */

@@ -51,6 +51,11 @@ public final class ReconnectGrace {
     isolated = view.cutOff();
   }
 
+  /** Ends the grace periods of the members that have joined this member's leader. */
+  public void recordJoined(Collection<String> followers) {
+    followers.forEach(deadlinesMs::remove);
+  }
+
   /** Records that a connected leader has exceeded the response timeout, and gets no more time. */
   public void recordHang(String member) {
     voteDeadlinesMs.put(member, self.nowMs());

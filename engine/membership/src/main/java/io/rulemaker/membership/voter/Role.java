@@ -226,6 +226,7 @@ final class Role {
       }
     }
     state.transitionTo(leaderMessages.handleHeartbeat(state.follower(), leader, heartbeat));
+    grace.recordJoined(heartbeat.followers());
     if (heartbeat.quorate()) {
       candidacy.rules().allowRegrouping();
     }
