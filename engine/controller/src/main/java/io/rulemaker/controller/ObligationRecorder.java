@@ -128,7 +128,7 @@ final class ObligationRecorder {
     update(
         (node, history) ->
             primitives.contains(primitiveOf(history))
-                && (history.mayRunService() || history.observations().isEmpty())
+                && mayBeActive(history)
                 && !(notification.task() == Task.STOP && node.equals(notification.node())),
         history -> {
           remove(NOTIFICATIONS, history, opposite::equals);
@@ -149,7 +149,7 @@ final class ObligationRecorder {
         target.histories().stream()
             .filter(
                 history ->
-                    history.mayRunService()
+                    mayBeActive(history)
                         || (plan != null && plan.isActive(history.resource(), target.name())))
             .map(ObligationRecorder::primitiveOf)
             .filter(id -> isNotified(id, plan))
@@ -203,6 +203,11 @@ final class ObligationRecorder {
               before.prerequisites().getOrDefault(primitiveOf(history), Set.of()));
           add(DEPENDENTS, history, dependents.getOrDefault(primitiveOf(history), Set.of()));
         });
+  }
+
+  /** After a refresh, the state of an instance is unknown until it has been probed. */
+  private static boolean mayBeActive(OperationHistory history) {
+    return history.mayRunService() || history.observations().isEmpty();
   }
 
   /** Returns whether an operation is changing the state of an instance. */
