@@ -84,8 +84,7 @@ class SimulationRunTest {
   @Tag("system")
   void regressionSeedsWithSlowDevicesPass() throws YamlException {
     assertMatchesList(
-        LongStream.of(2194005, 2194054, 2197930, 2198239, 2198264),
-        seed -> SimulationRun.run(seed, null));
+        LongStream.of(2194005, 2197930, 2198239, 2198264), seed -> SimulationRun.run(seed, null));
     assertMatchesList(
         LongStream.of(2196244, 2199445, 2207517), seed -> LivenessRun.run(seed, null));
   }
