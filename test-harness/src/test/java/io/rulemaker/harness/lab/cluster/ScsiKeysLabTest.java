@@ -87,13 +87,9 @@ class ScsiKeysLabTest {
   }
 
   private void addAsNewHost(String host) throws LabException {
-    lab.script(
-        host,
-        """
-        systemctl stop rulemaker
-        sg_persist --out --register-ignore --param-sark=0 /dev/sda
-        rulemaker cluster destroy --yes
-        """);
+    String key = lab.script(host, "cat /run/cluster/fence_scsi.key").strip();
+    lab.script(FIRST, "fence_scsi --action=off --key=" + key + " --devices=/dev/sda");
+    lab.script(host, "systemctl stop rulemaker; rulemaker cluster destroy --yes");
     assertFalse(canWrite(host), "a host without a key must not be able to write");
     Invitations.join(lab, FIRST, "--member " + host);
     lab.script(host, START);
