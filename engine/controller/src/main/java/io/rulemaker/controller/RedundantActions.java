@@ -8,8 +8,10 @@ import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,9 +21,23 @@ final class RedundantActions {
   private final GraphEditor graph;
   private final Cluster cluster;
 
+  /** The starts and stops, by the history in which they are recorded. */
+  private final Map<HistoryId, List<GraphAction>> byHistory;
+
+  private final Map<String, Map<String, List<OperationHistory>>> histories = new HashMap<>();
+
+  private record HistoryId(String resource, String node) {
+    static HistoryId of(GraphAction action) {
+      return new HistoryId(action.primitive().id(), action.node());
+    }
+  }
+
   RedundantActions(GraphEditor graph, Cluster cluster) {
     this.graph = graph;
     this.cluster = cluster;
+    this.byHistory =
+        graph.operations(each -> each.is(Task.START) || each.is(Task.STOP)).stream()
+            .collect(Collectors.groupingBy(HistoryId::of));
   }
 
   void skip() {
@@ -33,11 +49,7 @@ final class RedundantActions {
         .toList()
         .forEach(graph::skip);
     graph.operations(action -> action.is(Task.DELETE)).stream()
-        .collect(
-            Collectors.groupingBy(
-                each -> List.of(each.primitive().id(), each.node()),
-                LinkedHashMap::new,
-                Collectors.toList()))
+        .collect(Collectors.groupingBy(HistoryId::of, LinkedHashMap::new, Collectors.toList()))
         .values()
         .forEach(this::keepBeforeStart);
   }
@@ -76,7 +88,7 @@ final class RedundantActions {
   }
 
   private boolean isActive(GraphAction action) {
-    return cluster.primitives().stream()
+    return cluster.actions.get(action.id() - 1).resource.top().primitives().stream()
         .filter(each -> each.historyId().equals(action.primitive().id()))
         .flatMap(
             each -> Stream.concat(each.seen.activeOn.stream(), each.seen.danglingSources.stream()))
@@ -106,15 +118,19 @@ final class RedundantActions {
 
   /** Returns the actions with a task that are recorded in the same history as another action. */
   private List<GraphAction> sharing(GraphAction other, Task task) {
-    return graph.operations(
-        each ->
-            each.is(task)
-                && each.node().equals(other.node())
-                && each.primitive().id().equals(other.primitive().id()));
+    return byHistory.getOrDefault(HistoryId.of(other), List.of()).stream()
+        .filter(each -> each.is(task))
+        .toList();
   }
 
   private Stream<OperationHistory> histories(GraphAction action) {
-    return NodeState.of(cluster.cib, action.node()).histories().stream()
-        .filter(history -> action.primitive().id().equals(history.resource()));
+    return histories
+        .computeIfAbsent(
+            action.node(),
+            node ->
+                NodeState.of(cluster.cib, node).histories().stream()
+                    .collect(Collectors.groupingBy(OperationHistory::resource)))
+        .getOrDefault(action.primitive().id(), List.of())
+        .stream();
   }
 }
