@@ -87,7 +87,7 @@ class ScsiKeysLabTest {
   }
 
   private void addAsNewHost(String host) throws LabException {
-    String key = lab.script(host, "cat /run/cluster/fence_scsi.key").strip();
+    String key = lab.script(host, "cat /run/cluster.key").strip();
     lab.script(FIRST, "fence_scsi --action=off --key=" + key + " --devices=/dev/sda");
     lab.script(host, "systemctl stop rulemaker; rulemaker cluster destroy --yes");
     assertFalse(canWrite(host), "a host without a key must not be able to write");
