@@ -193,20 +193,25 @@
   safeguard: The instances of a promotable clone wait for each other.
   section: action-dispatch
   run: plans
-  test: io.rulemaker.membership.PromotionOrderTest#promotionWaitsForTheStartOfAnotherInstance
+  test: io.rulemaker.membership.PromotionOrderTest#instanceStopsOnlyAfterAnotherOneHasStarted
   edits:
     - class: io.rulemaker.controller.Dependencies
       find: '|| clone.config.promotable()'
       replace: ''
 
 - name: running-action-keeps-no-capacity
-  safeguard: A running action keeps the capacity of its resource.
+  safeguard: >-
+    A running action keeps the capacity of its resource (the orderings for capacity in the graph
+    mask this, and are also removed).
   section: action-dispatch
   run: plans
-  test: io.rulemaker.membership.RunningActionsTest#keepsAServiceRunningWhileItsTargetHasNoCapacity
+  test: io.rulemaker.membership.HeldActionsTest#startWaitsForAProbeThatMayFindAnotherUserOfItsNode
   edits:
     - class: io.rulemaker.controller.WaitingActions
       find: 'holdForCapacity(running);'
+      replace: ''
+    - class: io.rulemaker.controller.Planner
+      find: 'new CapacityOrderings(graph, scheduled.cluster(), deadlock).add();'
       replace: ''
 
 - name: service-stops-while-start-waits

@@ -7,6 +7,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.simulator.Watcher;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,19 @@ class PromotionOrderTest extends RunningActionSteps {
     cluster.run(90_000);
 
     assertEquals(List.of("promote c"), promotions());
+  }
+
+  @Test
+  void instanceStopsOnlyAfterAnotherOneHasStarted() {
+    String replicas = database("") + "location primary db-clone role=Promoted 100: a;";
+    start(replicas + ban("db-clone", "c"), "start db");
+    configure(replicas);
+
+    configure(replicas + ban("db-clone", "b"));
+
+    assertEquals(List.of("start c"), actions("db"));
+    finish();
+    assertEquals(Set.of("a", "c"), cluster.nodesOf("db"));
   }
 
   @Test
