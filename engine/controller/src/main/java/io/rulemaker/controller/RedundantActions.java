@@ -24,6 +24,11 @@ final class RedundantActions {
   /** The starts and stops, by the history in which they are recorded. */
   private final Map<HistoryId, List<GraphAction>> byHistory;
 
+  /**
+   * The histories of the active instances. Deleted instances of one clone have no common parent.
+   */
+  private final Set<HistoryId> active;
+
   private final Map<String, Map<String, List<OperationHistory>>> histories = new HashMap<>();
 
   private record HistoryId(String resource, String node) {
@@ -38,6 +43,13 @@ final class RedundantActions {
     this.byHistory =
         graph.operations(each -> each.is(Task.START) || each.is(Task.STOP)).stream()
             .collect(Collectors.groupingBy(HistoryId::of));
+    this.active =
+        cluster.primitives().stream()
+            .flatMap(
+                each ->
+                    Stream.concat(each.seen.activeOn.stream(), each.seen.danglingSources.stream())
+                        .map(node -> new HistoryId(each.historyId(), node.name)))
+            .collect(Collectors.toSet());
   }
 
   void skip() {
@@ -88,11 +100,7 @@ final class RedundantActions {
   }
 
   private boolean isActive(GraphAction action) {
-    return cluster.actions.get(action.id() - 1).resource.top().primitives().stream()
-        .filter(each -> each.historyId().equals(action.primitive().id()))
-        .flatMap(
-            each -> Stream.concat(each.seen.activeOn.stream(), each.seen.danglingSources.stream()))
-        .anyMatch(node -> node.name.equals(action.node()));
+    return active.contains(HistoryId.of(action));
   }
 
   /**
