@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fixtures.Signals;
@@ -19,7 +20,6 @@ import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -73,8 +73,7 @@ class DecisionRunnerTest {
 
   private TransitionPlan awaitPlan() throws InterruptedException {
     MemberInput result = RESULTS.take();
-    TransitionPlan expected =
-        TransitionPlan.of(new Scheduler(PolicySet.builtIn()).schedule(snapshot));
+    TransitionPlan expected = TransitionPlan.of(new Planner(PolicySet.builtIn()).decide(snapshot));
     assertEquals(new MemberInput.Decided(requestId, expected), result);
     return expected;
   }
