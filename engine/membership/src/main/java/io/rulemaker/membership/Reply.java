@@ -343,6 +343,7 @@ public sealed interface Reply extends Message {
    *     none did
    * @param watchdogWait how the watchdog wait ended; null unless that determined the outcome
    * @param fellBack whether it succeeded only after a device had failed
+   * @param overdue whether the last call of a device needed more than the configured timeout
    */
   record Fencing(
       String target,
@@ -354,8 +355,9 @@ public sealed interface Reply extends Message {
       long tookMs,
       @Nullable String deviceDigest,
       @Nullable WatchdogWait watchdogWait,
-      boolean fellBack) {
-    /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
+      boolean fellBack,
+ boolean overdue) {
+ /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
     public enum WatchdogWait {
       /** The target is assumed to run no resources. */
       ELAPSED,
@@ -371,7 +373,7 @@ public sealed interface Reply extends Message {
         String outcome,
         String detail,
         long tookMs) {
-      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, false);
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null, false, false);
     }
 
     public Fencing {
@@ -381,7 +383,7 @@ public sealed interface Reply extends Message {
 
     Fencing withoutDetail() {
       return new Fencing(
-          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, watchdogWait, fellBack);
+          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, watchdogWait, fellBack, overdue);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

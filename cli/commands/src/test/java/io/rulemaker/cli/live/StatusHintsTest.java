@@ -182,10 +182,10 @@ class StatusHintsTest extends LiveConnectionTest {
     long now = System.currentTimeMillis();
     String digest = FencingDigest.of(cluster.cib);
     cluster.fencings.add(
-        new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null, false));
+        new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null, false, false));
     assertTrue(ok("status").contains("n1 never"), output);
     Reply.Fencing done =
-        new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null, false);
+        new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null, false, false);
     cluster.fencings.add(done);
     assertFalse(ok("status").contains("n1 never"), output);
     cluster.fencings.add(new Reply.Fencing("n1", "off", "n2", now, "failed", "", 0));
@@ -370,7 +370,7 @@ class StatusHintsTest extends LiveConnectionTest {
     String digest = FencingDigest.of(cluster.cib);
     long now = System.currentTimeMillis();
     cluster.fencings.add(
-        new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null, true));
+        new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null, true, false));
 
     assertTrue(ok("status").contains("Fencing of n1 " + detail + ". Repair the failed"), output);
     assertTrue(output.contains("n1 never"), output);

@@ -253,7 +253,8 @@ public final class FencingCoordinator {
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
     fencing.sentMs = self.nowMs();
-    fencing.sent = nextRequest(fencing);
+    fencing.calledMs = self.nowMs();
+fencing.sent = nextRequest(fencing);
     FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);
@@ -270,8 +271,16 @@ public final class FencingCoordinator {
             ? fencing.request().limitedTo(fencing.remaining)
             : fencing.request();
     return self.options(disk.cib()).text("stonith-timeout").isEmpty()
-        ? request.withTimeout(unanswered.timeoutFactor(request) * request.timeoutMs())
+        ? request.withTimeout(timeoutFactor(request) * request.timeoutMs())
         : request;
+  }
+
+  /** The history outlasts the term, so a new leader knows what earlier ones have learned. */
+  private int timeoutFactor(FencingRequest request) {
+    boolean slow =
+        history.hasSlowDevices()
+            || (!unanswered.hasCounted(request) && history.wasOverdue(request.target()));
+    return Math.max(slow ? 2 : 1, unanswered.timeoutFactor(request));
   }
 
   /**

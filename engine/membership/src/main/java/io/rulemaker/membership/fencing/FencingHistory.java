@@ -42,8 +42,7 @@ public final class FencingHistory {
         fencing.request(),
         fencing.origin,
         result,
-        self.nowMs() - fencing.startedMs,
-        fencing.proposed);
+        self.nowMs() - fencing.startedMs, fencing.proposed, result.succeeded() ? fencing.hasUsedExtension(self.nowMs()) : result.unanswered());
   }
 
   private void add(
@@ -51,7 +50,7 @@ public final class FencingHistory {
       String origin,
       FencingResult result,
       long tookMs,
-      @Nullable Element proposed) {
+      @Nullable Element proposed, boolean overdue) {
     Element cib = proposed != null ? proposed : disk.latest().requireCib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     String detail =
@@ -69,7 +68,7 @@ public final class FencingHistory {
             tookMs,
             byDevice ? FencingDigest.of(cib) : null,
             watchdogWaitOf(result),
-            result.fellBack()));
+            result.fellBack(), overdue));
   }
 
   private static Fencing.@Nullable WatchdogWait watchdogWaitOf(FencingResult result) {
@@ -81,7 +80,7 @@ public final class FencingHistory {
 
   /** Records a fencing that an earlier leader initiated. */
   public void recordInherited(FencingFinished event) {
-    add(event.request(), EARLIER_LEADER, event.result(), 0, null);
+    add(event.request(), EARLIER_LEADER, event.result(), 0, null, event.result().unanswered());
   }
 
   /**
@@ -93,7 +92,7 @@ public final class FencingHistory {
     String reason =
         append(result.reason(), "the leader changed, so the new leader repeats it if necessary");
     FencingResult explained = new FencingResult(result.outcome(), reason, result.device());
-    add(event.request(), EARLIER_LEADER, explained, 0, null);
+    add(event.request(), EARLIER_LEADER, explained, 0, null, false);
   }
 
   private static String append(String detail, String addition) {
@@ -129,6 +128,21 @@ public final class FencingHistory {
         .mapToLong(Fencing::tookMs)
         .max()
         .orElse(0);
+  }
+
+  /** Returns whether the current devices have succeeded only because of an extended timeout. */
+  boolean hasSlowDevices() {
+    String devices = FencingDigest.of(disk.latest().requireCib());
+    return fencings.stream().anyMatch(it -> it.overdue() && devices.equals(it.deviceDigest()));
+  }
+
+  /** Returns whether the device did not answer in time when a node was last fenced. */
+  boolean wasOverdue(String node) {
+    return fencings.stream()
+        .filter(each -> each.target().equals(node))
+        .reduce((older, newer) -> newer)
+        .filter(Fencing::overdue)
+        .isPresent();
   }
 
   /**

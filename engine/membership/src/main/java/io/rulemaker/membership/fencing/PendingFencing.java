@@ -39,7 +39,10 @@ public final class PendingFencing {
   /** When the request was last sent to that node or recalled from it, in ms. */
   long sentMs;
 
-  @Nullable FencingResult worst;
+  /** When that node was first asked, in ms. */
+ long calledMs;
+
+ @Nullable FencingResult worst;
   boolean noRetry;
 
   /** Whether the target's service has restarted since the fencing began. */
@@ -171,6 +174,11 @@ public final class PendingFencing {
   /** Returns whether a client requested this fencing of a known instance within its timeout. */
   boolean isRecentClientRequest(long nowMs) {
     return client != null && targetInstance != null && isWithinTimeout(nowMs);
+  }
+
+  /** Returns whether the current fencer has been given more than the timeout, and has needed it. */
+  boolean hasUsedExtension(long nowMs) {
+    return sent.timeoutMs() > request().timeoutMs() && nowMs - calledMs > request().timeoutMs();
   }
 
   boolean isWithinTimeout(long nowMs) {

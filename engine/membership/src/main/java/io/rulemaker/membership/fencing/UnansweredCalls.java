@@ -94,15 +94,23 @@ final class UnansweredCalls {
    * The factor grows at first. A device that never answers then gets short calls again.
    */
   int timeoutFactor(FencingRequest request) {
-    int timeouts =
-        request.unfences()
-            ? unfencings.getOrDefault(request.target(), 0)
-            : find(request.target()).map(target -> target.timeouts).orElse(0);
+    int timeouts = timeoutsOf(request);
     int longCalls = timeouts / RETRIES_PER_LONG_TIMEOUT;
     if (timeouts % RETRIES_PER_LONG_TIMEOUT != 1) {
       return 1;
     }
     return longCalls < GROWING_TIMEOUTS ? 2 << longCalls : 2;
+  }
+
+  /** Returns whether the last call of this leader for the same request had no answer. */
+  boolean hasCounted(FencingRequest request) {
+    return timeoutsOf(request) > 0;
+  }
+
+  private int timeoutsOf(FencingRequest request) {
+    return request.unfences()
+        ? unfencings.getOrDefault(request.target(), 0)
+        : find(request.target()).map(target -> target.timeouts).orElse(0);
   }
 
   private Optional<Target> find(String node) {
