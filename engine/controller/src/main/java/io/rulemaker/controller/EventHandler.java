@@ -34,7 +34,7 @@ record EventHandler(
       cib.setTicket(e, step.nowSeconds());
       controller.abortAndDecide(Trigger.urgent(DecisionCauses.of(e)));
     } else if (event instanceof Event.HistoryCleared e) {
-      cib.clearHistory(e);
+      cib.clearHistory(e, this::mayStopResourcesOn);
       controller.abortAndDecide(Trigger.urgent(DecisionCauses.of(e)));
     } else if (event instanceof Event.FailureReported e) {
       reportFailure(e, step);
@@ -156,8 +156,11 @@ record EventHandler(
       return;
     }
     if (controller.decision() != null) {
-      controller.obligations().configurationChanged(controller.plan().dependencies());
+      controller
+          .obligations()
+          .configurationChanged(controller.plan().dependencies(), controller.transitions());
     }
+    cib.removeEmptyOrphans();
     boolean own = Event.ConfigurationChanged.LEADER.equals(event.origin());
     controller.abortAndDecide(own ? Trigger.routine(event.what()) : Trigger.urgent(event.what()));
   }
@@ -174,5 +177,11 @@ record EventHandler(
     if (!event.forAgents() && !cib.expectedDown(event.node())) {
       controller.abortAndDecide(Trigger.routine(DecisionCauses.of(event)));
     }
+  }
+
+  private boolean mayStopResourcesOn(String name) {
+    TransitionPlan plan = controller.decision();
+    TransitionPlan.ObservedNode node = plan == null ? null : plan.node(name);
+    return !controller.idle() && (node == null || !node.maintenance());
   }
 }

@@ -1,6 +1,8 @@
 package io.rulemaker.controller;
 
 import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
+import static io.rulemaker.scheduler.status.Obligations.Attribute.DEPENDENTS;
+import static io.rulemaker.scheduler.status.Obligations.Attribute.PREREQUISITES;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Clears resource history so that the nodes are probed again. */
 final class HistoryCleaner {
@@ -33,8 +36,11 @@ final class HistoryCleaner {
    * Clears history (L-39). The scheduler does not probe a resource that is no longer configured.
    * The leader does, if a node still holds it. On the two nodes of a running migration, only the
    * failures are cleared: a new leader needs the other entries to complete the migration.
+   *
+   * @param stopsDeleted selects the nodes on which deleted resources may be about to stop. Their
+   *     histories stay, because only these record in which order
    */
-  void clear(Event.HistoryCleared event) {
+  void clear(Event.HistoryCleared event, Predicate<String> stopsDeleted) {
     List<String> ids = event.resource() == null ? null : primitives(event.resource());
     List<RunningAction> migrations = RunningAction.pendingIn(cib);
     migrations.removeIf(each -> each.peer() == null);
@@ -49,7 +55,7 @@ final class HistoryCleaner {
           if (isConfigured(id)) {
             boolean migrates = migrations.stream().anyMatch(each -> concerns(each, id, state));
             status.clearOperationHistory(state, id, entry -> migrates && !isFailure(entry, id));
-          } else {
+          } else if (!(stopsDeleted.test(state.name()) && awaitsOrderedStop(history))) {
             status.removeResourceHistory(state, id);
           }
         }
@@ -59,6 +65,16 @@ final class HistoryCleaner {
             .forEach(id -> clearFailCounts(state, id, event));
       }
     }
+  }
+
+  private static boolean hasRelations(OperationHistory history) {
+    return history.has(PREREQUISITES) || history.has(DEPENDENTS);
+  }
+
+  private static boolean awaitsOrderedStop(OperationHistory history) {
+    return hasRelations(history)
+        && history.mayRunService()
+        && history.entries().stream().noneMatch(HistoryCleaner::isFailedStopOrMigration);
   }
 
   /**
@@ -103,7 +119,9 @@ final class HistoryCleaner {
   void removeEmptyOrphans() {
     for (NodeState state : status.nodeStates()) {
       for (OperationHistory history : state.histories()) {
-        if (history.entries().isEmpty() && !isConfigured(history.resource())) {
+        if (history.entries().isEmpty()
+            && !hasRelations(history)
+            && !isConfigured(history.resource())) {
           status.removeResourceHistory(state, history.resource());
         }
       }

@@ -185,7 +185,7 @@ final class ObligationRecorder {
    *
    * @param before the dependencies in the last decision
    */
-  void configurationChanged(Dependencies before) {
+  void configurationChanged(Dependencies before, Transitions transitions) {
     Map<String, Set<String>> dependents = new HashMap<>();
     before
         .prerequisites()
@@ -195,7 +195,10 @@ final class ObligationRecorder {
                     each -> dependents.computeIfAbsent(each, any -> new HashSet<>()).add(id)));
     update(
         (node, history) ->
-            isBusy(history) || (!cib.isConfigured(history.resource()) && history.mayRunService()),
+            isBusy(history)
+                || (!cib.isConfigured(history.resource())
+                    && (history.mayRunService()
+                        || transitions.isActingOn(history.resource(), node))),
         history -> {
           add(
               PREREQUISITES,

@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.status.ForcedStops;
 import io.rulemaker.scheduler.status.MigrationBans;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -53,11 +54,12 @@ public final class Planner implements Controller.Decider {
     return decide(observed, PlacementRecorder.NONE, () -> PlacementRecorder.NONE).decision();
   }
 
-  /** Runs the scheduler again for as long as its graph lacks stops that are needed. */
+  /** Runs the scheduler again for as long as its graph lacks stops, or has needless ones. */
   private <R extends PlacementRecorder> Recorded<R> decide(
       Cluster observed, R recorder, Supplier<R> recorders) {
     Set<String> restarted = new HashSet<>();
     Set<String> stopped = new HashSet<>();
+    Set<WastedCapacity.Assignment> banned = new LinkedHashSet<>();
     Cluster cluster = observed;
     R current = recorder;
     while (true) {
@@ -65,7 +67,8 @@ public final class Planner implements Controller.Decider {
       Deadlock deadlock = Deadlock.of(correct(scheduled));
       boolean restartsMore = restarted.addAll(MigrationConflicts.in(cluster, deadlock));
       boolean stopsMore = stopped.addAll(ExposedDependents.in(cluster));
-      if (!restartsMore && !stopsMore) {
+      boolean bansMore = banned.addAll(WastedCapacity.in(cluster));
+      if (!restartsMore && !stopsMore && !bansMore) {
         var decision =
             new Decision(cluster, deadlock.graph(), PlannedSummary.of(scheduled, deadlock));
         return new Recorded<>(decision, current);
@@ -74,6 +77,7 @@ public final class Planner implements Controller.Decider {
       cluster = session.observe(new ClusterSnapshot(cluster.cib, cluster.now), current);
       MigrationBans.apply(cluster, restarted);
       ForcedStops.apply(cluster, stopped);
+      WastedCapacity.ban(cluster, banned);
     }
   }
 

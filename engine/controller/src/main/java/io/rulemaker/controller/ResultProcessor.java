@@ -91,7 +91,8 @@ final class ResultProcessor {
     }
     running.transition().records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
-    if ((action.is(Task.CANCEL) || action.is(Task.DELETE)) && isUnknown(request)) {
+    if ((action.is(Task.CANCEL) || (action.is(Task.DELETE) && cib.isConfigured(request.resource())))
+        && isUnknown(request)) {
       // The resource may need a probe, or a recorded failure may have kept it stopped.
       controller.requestDecision(
           Trigger.routine(request.resource() + " has no history on " + request.node()));

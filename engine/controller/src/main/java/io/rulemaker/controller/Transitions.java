@@ -128,4 +128,12 @@ final class Transitions {
     }
     return triggers;
   }
+
+  /** Returns whether an operation is running on an instance, even if a refresh has erased it. */
+  boolean isActingOn(String resource, String node) {
+    return all().stream()
+        .flatMap(transition -> transition.run().underWay().stream())
+        .filter(action -> action.isResourceOperation() && node.equals(action.node()))
+        .anyMatch(action -> action.primitive().id().equals(resource));
+  }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,7 @@ final class WorkingCib {
     status.configurationReplaced();
     cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();
-    cleaner.removeEmptyOrphans();
+
     for (String node : removed) {
       if (status.nodeStates().stream().noneMatch(it -> node.equals(it.name()) && it.hasJoined())) {
         // Drop the removed node's state, or the node would stay in the status output and be fenced
@@ -413,9 +414,13 @@ final class WorkingCib {
   }
 
   /** Clears history (L-39); see {@link HistoryCleaner#clear}. */
-  void clearHistory(Event.HistoryCleared event) {
-    cleaner.clear(event);
+  void clearHistory(Event.HistoryCleared event, Predicate<String> stopsDeleted) {
+    cleaner.clear(event, stopsDeleted);
     statusChanged();
+  }
+
+  void removeEmptyOrphans() {
+    cleaner.removeEmptyOrphans();
   }
 
   boolean isConfigured(String instance) {

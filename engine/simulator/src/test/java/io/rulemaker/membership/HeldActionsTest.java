@@ -39,6 +39,20 @@ class HeldActionsTest extends RunningActionSteps {
   }
 
   @Test
+  void prerequisiteOutlastsADeletedResourceThatIsRefreshed() {
+    String app = "primitive app Dummy; location app-home app 100: b;";
+    start(FS + DB + app + "order o Mandatory: fs db app", "stop app");
+    configure(FS + ban("fs", "a", "b", "c"));
+    submit(new Command.SubmitEvent(new Event.HistoryCleared(null, null, false)));
+    cluster.run(5_000);
+
+    assertEquals(List.of(), actions("fs"));
+    assertEquals(List.of(), actions("db"));
+    finish();
+    assertEquals(List.of("stop b"), actions("fs"));
+  }
+
+  @Test
   void prerequisiteOutlastsADeletedResourceThatWasStillStarting() {
     String order = "order o Mandatory: fs db;";
     start(FS + DB + order + ban("db", "a", "b", "c"), "start db");
@@ -140,6 +154,22 @@ class HeldActionsTest extends RunningActionSteps {
   private static String consumer(String id, String meta, String home) {
     return "primitive %1$s Dummy %2$s utilization memory=1; location %1$s-home %1$s 100: %3$s;"
         .formatted(id, meta, home);
+  }
+
+  @Test
+  void dependentDoesNotDisplaceItsOwnPrerequisite() {
+    String resources =
+        consumer("fs", "", "b")
+            + ban("fs", "a", "c")
+            + consumer("app", "", "b")
+            + "order o Mandatory: fs app;"
+            + BY_CAPACITY;
+    start(resources, "");
+    configure(resources.replace("app Dummy", "app Dummy meta priority=10"));
+    finish();
+
+    assertEquals(List.of(), actions("fs"));
+    assertEquals(List.of(), actions("app"));
   }
 
   @Test

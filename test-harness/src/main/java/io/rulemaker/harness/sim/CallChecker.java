@@ -40,6 +40,10 @@ final class CallChecker implements Watcher {
   private final Map<Instance, Long> lost = new HashMap<>();
 
   private final Set<Instance> departing = new HashSet<>();
+
+  /** The targets of the migrations whose source has crashed. A probe shows if a guest arrived. */
+  private final Set<Instance> expected = new HashSet<>();
+
   private final Map<Service, Long> startCalledMs = new HashMap<>();
   private final Map<Service, Long> activatedMs = new HashMap<>();
 
@@ -109,19 +113,22 @@ final class CallChecker implements Watcher {
   public void ended(String node, OperationRequest request, OperationResult result) {
     model
         .find(request.resource())
-        .ifPresent(
-            service ->
-                ended(new Instance(service, node), request, result.exitCode() == ExitCode.OK));
+        .ifPresent(service -> ended(new Instance(service, node), request, result));
   }
 
-  private void ended(Instance instance, OperationRequest request, boolean succeeded) {
+  private void ended(Instance instance, OperationRequest request, OperationResult result) {
+    boolean succeeded = result.exitCode() == ExitCode.OK;
     Service service = instance.service;
     if (request.is(Task.MIGRATE_TO)) {
       departing.remove(instance);
     } else if (request.probes()) {
       learnOfLoss(instance::equals);
+      if (result.exitCode() == ExitCode.NOT_RUNNING && expected.remove(instance)) {
+        active.remove(instance);
+      }
     } else if (succeeded && request.is(Task.STOP)) {
       active.remove(instance);
+      expected.remove(instance);
     } else if (succeeded && request.is(Task.MIGRATE_FROM)) {
       usable.add(instance);
     } else if (succeeded
@@ -147,7 +154,12 @@ final class CallChecker implements Watcher {
     usable.stream()
         .filter(each -> each.node.equals(node))
         .forEach(each -> lost.put(each, Long.MAX_VALUE));
-    Stream.of(active, usable, departing)
+    for (Instance guest : departing) {
+      active.stream()
+          .filter(each -> guest.node.equals(node) && each.service.equals(guest.service))
+          .forEach(expected::add);
+    }
+    Stream.of(active, usable, departing, expected)
         .forEach(set -> set.removeIf(each -> each.node.equals(node)));
   }
 

@@ -89,6 +89,15 @@ class SimulationRunTest {
         LongStream.of(2196244, 2199445, 2207517), seed -> LivenessRun.run(seed, null));
   }
 
+  /** Each of these seeds has found a call that broke an ordering, a capacity or a dry run. */
+  @Test
+  @Tag("system")
+  void regressionSeedsOfPlansPass() throws YamlException {
+    assertMatchesList(
+        LongStream.of(2201137, 2205152, 2205609, 2205791, 2205799, 2206005, 2206289),
+        seed -> PlanRun.run(seed, null));
+  }
+
   /** The other tests cover the listed seeds in their own ranges. */
   @Test
   @Tag("system")

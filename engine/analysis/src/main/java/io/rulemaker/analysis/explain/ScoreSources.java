@@ -88,6 +88,8 @@ final class ScoreSources {
           Map.entry("hard-error", "the agent reported a hard error"),
           Map.entry("fatal-error", "the agent reported a fatal error, which excludes all nodes"),
           Map.entry("masked-probe-failure", "its probe failed"),
+          Map.entry(
+              "wasted capacity", "%s would displace a running resource, and then could not start"),
           Map.entry("failed-unfencing", "the node could not be unfenced"),
           Map.entry("possible-holder", "another node may still be running it"),
           Map.entry("__removed_do_not_run__", "%s was removed from the configuration"),

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
@@ -35,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -161,12 +163,28 @@ final class HolderResolver {
     }
   }
 
-  /**
-   * Returns whether an action would start an instance that was last seen running, and appears
-   * stopped only because it has no history and probes are disabled.
-   */
+  /** Returns whether an action is only right if an overlooked instance is not running. */
   boolean needsProbeFirst(PerformOperation action) {
-    OperationRequest request = action.request();
+    return startsRunningInstance(action.request()) || takesReservedCapacity(action.request());
+  }
+
+  /** A guest may have arrived just before its source went down, which has erased the history. */
+  private boolean takesReservedCapacity(OperationRequest request) {
+    Set<String> consumers = control.controller().plan().dependencies().consumers();
+    Predicate<String> consumes = id -> consumers.contains(InstanceIds.stripInstanceNumber(id));
+    String node = requireNonNullElse(request.migrationTarget(), request.node());
+    return (request.is(Task.START) || request.is(Task.MIGRATE_TO))
+        && consumes.test(request.resource())
+        && overlooked.entrySet().stream()
+            .filter(each -> each.getKey().node().equals(node))
+            .filter(each -> each.getValue().state() == Hold.State.RESERVED)
+            .filter(each -> !each.getValue().resource().equals(request.resource()))
+            .filter(each -> consumes.test(each.getValue().resource()))
+            .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
+  }
+
+  /** An instance can appear stopped only because it has no history and probes are disabled. */
+  private boolean startsRunningInstance(OperationRequest request) {
     Hold hold = overlooked.get(Holder.connected(request.node(), request.resource()));
     return request.is(Task.START)
         && hold != null
