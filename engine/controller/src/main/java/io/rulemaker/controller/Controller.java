@@ -460,7 +460,7 @@ public final class Controller {
     TransitionRun.Outcome outcome = transition.run().outcome();
     boolean last = transitions.isEmpty() && transition.waiting().blockers().isEmpty();
     if (outcome == TransitionRun.Outcome.TERMINATED) {
-      handleUnexecutedActions(transition.run().deadlockedActions(), step);
+      handleUnexecutedActions(transition, step);
     } else if (outcome == TransitionRun.Outcome.COMPLETE) {
       if (last) {
         history.transitionCompleted(
@@ -500,9 +500,10 @@ public final class Controller {
    * prerequisite. The retry may succeed because the other actions changed the cluster state. Logs
    * the actions that remain once a retry changes nothing. Pseudo-actions are not counted.
    */
-  private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
-    if (actions.isEmpty()) {
-      return;
+  private void handleUnexecutedActions(Transition transition, Step step) {
+    List<GraphAction> actions = transition.run().deadlockedActions();
+    if (actions.isEmpty() || !transition.waiting().blockers().isEmpty()) {
+      return; // The end of a running action causes a decision.
     }
     if (!lastCauses.equals(List.of(Trigger.CYCLE)) || Deadlock.of(plan().graph()).mayResolve()) {
       requestDecision(Trigger.CYCLE);

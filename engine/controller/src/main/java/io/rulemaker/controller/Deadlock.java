@@ -31,10 +31,12 @@ record Deadlock(TransitionGraph graph, Set<Integer> executable, List<GraphAction
    * sees, so that the next decision may have no deadlock.
    */
   boolean mayResolve() {
-    if (stuck.isEmpty()) {
-      return false;
-    }
-    Set<Integer> awaited = new GraphEditor(graph, 0).predecessorsOf(stuck);
+    return !stuck.isEmpty() && mayResolve(stuck);
+  }
+
+  /** Returns the same for some of the stuck actions. */
+  boolean mayResolve(List<GraphAction> actions) {
+    Set<Integer> awaited = new GraphEditor(graph, 0).predecessorsOf(actions);
     return graph.actions().stream()
         .filter(action -> awaited.contains(action.id()) && executable.contains(action.id()))
         .anyMatch(action -> action.isFencing() || isProgress(action));

@@ -80,6 +80,11 @@ public record Dependencies(
     return found;
   }
 
+  /** Returns whether a primitive depends on another one, directly or not. */
+  public boolean dependsOn(String dependent, String prerequisite) {
+    return closure(prerequisites, dependent).contains(prerequisite);
+  }
+
   /** Returns everything that can be reached from a primitive, other than itself. */
   static Set<String> closure(Map<String, Set<String>> edges, String start) {
     Set<String> reached = new HashSet<>();

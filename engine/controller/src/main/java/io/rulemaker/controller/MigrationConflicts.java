@@ -34,7 +34,8 @@ final class MigrationConflicts {
    * start, and the clone's stop waits for the migration (OG-37).
    */
   private static boolean isInCycle(GraphAction migration, Deadlock deadlock) {
-    return !deadlock.executable().contains(migration.id()) && !deadlock.mayResolve();
+    return !deadlock.executable().contains(migration.id())
+        && !deadlock.mayResolve(List.of(migration));
   }
 
   /** A migration applies no new parameters, and does not replace a restart after a prerequisite. */

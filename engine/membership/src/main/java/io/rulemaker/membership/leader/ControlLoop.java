@@ -193,6 +193,7 @@ public final class ControlLoop {
     acknowledgements.observe(effect);
     if (effect instanceof PerformOperation action && holders.needsProbeFirst(action)) {
       dispatcher.skip(action);
+      holders.probeGuestsFor(action);
     } else if (effect instanceof PerformOperation action) {
       dispatcher.submit(action);
     } else if (effect instanceof FenceNode action) {

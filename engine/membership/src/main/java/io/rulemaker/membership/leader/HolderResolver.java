@@ -9,6 +9,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Dependencies;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
@@ -36,7 +37,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -165,22 +165,38 @@ final class HolderResolver {
 
   /** Returns whether an action is only right if an overlooked instance is not running. */
   boolean needsProbeFirst(PerformOperation action) {
-    return startsRunningInstance(action.request()) || takesReservedCapacity(action.request());
+    return startsRunningInstance(action.request()) || !affectedGuests(action.request()).isEmpty();
+  }
+
+  /** Probes the guests for which an action has been skipped. The result causes a decision. */
+  void probeGuestsFor(PerformOperation skipped) {
+    affectedGuests(skipped.request()).stream()
+        .filter(this::mayAttempt)
+        .forEach(guest -> probe(probeOf(guest, requireNonNull(overlooked.get(guest)))));
   }
 
   /** A guest may have arrived just before its source went down, which has erased the history. */
-  private boolean takesReservedCapacity(OperationRequest request) {
-    Set<String> consumers = control.controller().plan().dependencies().consumers();
-    Predicate<String> consumes = id -> consumers.contains(InstanceIds.stripInstanceNumber(id));
-    String node = requireNonNullElse(request.migrationTarget(), request.node());
+  private List<Holder> affectedGuests(OperationRequest request) {
+    return overlooked.entrySet().stream()
+        .filter(each -> each.getValue().state() == Hold.State.RESERVED)
+        .filter(each -> affects(request, each.getKey().node(), each.getValue()))
+        .filter(each -> canProbe(each.getKey(), each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns whether a request takes the capacity or a prerequisite of a guest on a node. */
+  private boolean affects(OperationRequest request, String node, Hold hold) {
+    Dependencies dependencies = control.controller().plan().dependencies();
+    String id = InstanceIds.stripInstanceNumber(request.resource());
+    String guest = InstanceIds.stripInstanceNumber(hold.resource());
+    if (request.is(Task.STOP) || request.is(Task.DEMOTE)) {
+      return dependencies.dependsOn(guest, id);
+    }
     return (request.is(Task.START) || request.is(Task.MIGRATE_TO))
-        && consumes.test(request.resource())
-        && overlooked.entrySet().stream()
-            .filter(each -> each.getKey().node().equals(node))
-            .filter(each -> each.getValue().state() == Hold.State.RESERVED)
-            .filter(each -> !each.getValue().resource().equals(request.resource()))
-            .filter(each -> consumes.test(each.getValue().resource()))
-            .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
+        && node.equals(requireNonNullElse(request.migrationTarget(), request.node()))
+        && !id.equals(guest)
+        && dependencies.consumers().containsAll(List.of(id, guest));
   }
 
   /** An instance can appear stopped only because it has no history and probes are disabled. */
