@@ -34,6 +34,7 @@ public final class DeviceActions {
   private final Clock clock;
   private final FencingPrecondition precondition;
   private final DeviceSlots<Result> slots = new DeviceSlots<>();
+  private final DeviceSlots<Result> querySlots = new DeviceSlots<>();
 
   public DeviceActions(FenceAgents agents, Clock clock) {
     this(agents, clock, FencingPrecondition.NONE);
@@ -126,6 +127,32 @@ public final class DeviceActions {
                 device.tries(action)));
   }
 
+  /**
+   * Runs {@code status} once, unless that cannot begin within the timeout, in ms. It waits for the
+   * other actions of the device, but they never wait for it.
+   */
+  CompletableFuture<Power> queryPower(FenceDevice device, String target, long timeoutMs) {
+    long endMs = clock.nowMs() + timeoutMs;
+    return parameters(device, target)
+        .thenCompose(
+            parameters ->
+                querySlots.run(
+                    device,
+                    new DeviceSlots.Call(device.agent(), "status", target, parameters, timeoutMs),
+                    () ->
+                        slots
+                            .whenVacant(device)
+                            .thenCompose(vacant -> runStatusUntil(device, parameters, endMs))))
+        .thenApply(DeviceActions::power);
+  }
+
+  private CompletableFuture<Result> runStatusUntil(
+      FenceDevice device, Map<String, String> parameters, long endMs) {
+    return clock.nowMs() < endMs
+        ? attempt(device, "status", parameters, new Deadline(endMs, endMs), 1)
+        : Result.rejected("device '" + device.id() + "' is busy");
+  }
+
   /** Converts the result of {@code status} to a power state. */
   static Power power(Result status) {
     return status.succeeded()
@@ -181,6 +208,11 @@ public final class DeviceActions {
       return completedFuture(device.parameters());
     }
     return metadata(device).thenApply(metadata -> TargetParameters.of(device, target, metadata));
+  }
+
+  /** Returns the time on the clock of the actions, in ms. */
+  long nowMs() {
+    return clock.nowMs();
   }
 
   /** Returns the plug, port or IP address by which a device identifies a node's machine. */

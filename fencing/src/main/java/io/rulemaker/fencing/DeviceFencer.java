@@ -30,6 +30,7 @@ public final class DeviceFencer {
   private final DeviceSequence sequence;
   private final Unfencer unfencer;
   private final FenceRaceGuard race;
+  private final PowerStatus power;
   private final TaskTimer timers;
 
   /**
@@ -49,6 +50,7 @@ public final class DeviceFencer {
     this.sequence = new DeviceSequence(actions, timers, random);
     this.unfencer = new Unfencer(actions, targets);
     this.race = new FenceRaceGuard(actions, targets, timers);
+    this.power = new PowerStatus(actions);
     this.timers = timers;
   }
 
@@ -61,9 +63,17 @@ public final class DeviceFencer {
    */
   public void fence(
       FencingRequest request, CompletionStage<?> rejoined, Consumer<FencingResult> whenDone) {
-    fence(configuration.get(), request, rejoined)
+    fence(
+            configuration.get(),
+            power.wasJustOff(request.target()) ? request.withoutDelays() : request,
+            rejoined)
         .exceptionally(DeviceFencer::internalFailure)
         .thenAccept(whenDone);
+  }
+
+  /** Returns whether the devices report within a timeout, in ms, that a node is off. */
+  CompletableFuture<Boolean> isOff(String node, long timeoutMs) {
+    return power.isOff(configuration.get(), node, timeoutMs);
   }
 
   /** Fences a node with the devices of a proposed CIB that has not been stored yet. */
@@ -112,9 +122,9 @@ public final class DeviceFencer {
     }
     return tryUntilSuccess(configured, required, request)
         .thenCompose(
-            power ->
+            switched ->
                 required.isEmpty()
-                    ? completedFuture(power)
+                    ? completedFuture(switched)
                     : unfencer.unfence(configured, required, request));
   }
 

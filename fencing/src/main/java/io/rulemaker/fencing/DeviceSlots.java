@@ -33,6 +33,7 @@ final class DeviceSlots<T> {
   private final class Device {
     int running;
     final Deque<Waiting<T>> waiting = new ArrayDeque<>();
+    CompletableFuture<Void> vacancy = new CompletableFuture<>();
 
     /** Considers only the target's last action, so that "off, on, off" still ends with "off". */
     Optional<CompletableFuture<T>> answerOfEqual(Call call) {
@@ -81,17 +82,30 @@ final class DeviceSlots<T> {
     return answer;
   }
 
+  /** Completes when a device has a free slot, without taking it. */
+  synchronized CompletableFuture<Void> whenVacant(FenceDevice device) {
+    Device state = devices.get(device.id());
+    return state == null || device.actionLimit() <= 0 || state.running < device.actionLimit()
+        ? CompletableFuture.completedFuture(null)
+        : state.vacancy;
+  }
+
   private void release(String id) {
     Waiting<T> next;
+    CompletableFuture<Void> vacancy;
     synchronized (this) {
       Device state = devices.get(id);
       next = state.waiting.poll();
+      vacancy = state.vacancy;
       if (next == null) {
         state.running--;
+        state.vacancy = new CompletableFuture<>();
       }
     }
     if (next != null) {
       next.begin().run();
+    } else {
+      vacancy.complete(null);
     }
   }
 }

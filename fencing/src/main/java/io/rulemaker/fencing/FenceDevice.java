@@ -2,6 +2,7 @@ package io.rulemaker.fencing;
 
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.config.PowerOffDetection;
 import io.rulemaker.scheduler.fence.HostMap;
 import java.util.List;
 import java.util.Locale;
@@ -135,6 +136,12 @@ public final class FenceDevice {
 
   Optional<String> nodeId(String node) {
     return Optional.ofNullable(nodeIds.get(node));
+  }
+
+  /** Returns whether this device is asked whether a silent node is off. */
+  boolean detectsPowerOff() {
+    return PowerOffDetection.isEnabled(
+        agent, Optional.ofNullable(settings.get(PowerOffDetection.PARAMETER)));
   }
 
   /** Returns whether the configuration alone rules out a node as a target. */

@@ -58,6 +58,16 @@ public final class LocalFencer {
     }
   }
 
+  /** Asks the devices whether a node is off. The answer arrives once, on any thread. */
+  public void queryPower(String node, long timeoutMs, Consumer<Boolean> off) {
+    CompletableFuture<Long> begun = new CompletableFuture<>();
+    begun
+        .thenCompose(ms -> devices.isOff(node, ms))
+        .exceptionally(problem -> false)
+        .thenAccept(off);
+    timers.after(0, () -> begun.complete(timeoutMs));
+  }
+
   /** Fails any fencing of a node that is waiting for that node's watchdog or fence device. */
   public void cancelWait(String node) {
     CompletableFuture<Void> rejoined = rejoins.remove(node);

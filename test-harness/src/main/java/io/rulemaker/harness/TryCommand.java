@@ -192,6 +192,12 @@ final class TryCommand extends HarnessCommand {
           boolean witness,
       @Option(names = "--executors", description = "Simulate only clusters with executors.")
           boolean executors,
+      @Option(names = "--watchdogs", description = "Simulate only clusters with watchdog fencing.")
+          boolean watchdogs,
+      @Option(
+              names = "--no-power-queries",
+              description = "Simulate only fence devices that are not asked about silent nodes.")
+          boolean noPowerQueries,
       @Option(
               names = "--bus",
               paramLabel = "BUS",
@@ -240,7 +246,8 @@ final class TryCommand extends HarnessCommand {
     if (plans) {
       return simulate(seeds, PlanRun::run);
     }
-    ClusterShape shape = new ClusterShape(witness, executors, bus, fenceSpeed);
+    ClusterShape shape =
+        new ClusterShape(witness, executors, bus, fenceSpeed, watchdogs, !noPowerQueries);
     if (disturbances) {
       return simulate(seeds, (seed, trace) -> DisturbanceRun.run(seed, shape, trace));
     }

@@ -21,6 +21,8 @@ class ProtocolModelTest {
         "no-fresh-fencing",
         "timing",
         "timing-shorter-wait",
+        "contact",
+        "contact-no-confirmation",
         "two-node-two-elections",
         "two-node-no-vote-record",
         "record-watchdog",

@@ -214,7 +214,10 @@ class WireFormatTest {
             "web2",
             1_200,
             new ConfigurationVersion(0, 65, 7, 0),
-            "9c1e"),
+            "9c1e",
+            4_500),
+        new MemberMessage.ExecutorHeartbeat(),
+        new MemberMessage.PoweredOff("web2"),
         new MemberMessage.VotePending(129),
         new MemberMessage.VoteRejection(129, 194, "web2", "another leader is connected"),
         new MemberMessage.Heartbeat(
@@ -229,7 +232,8 @@ class WireFormatTest {
             1_000,
             /* watchdogsReleased= */ false,
             Map.of("web2#1", 1_767_225_599_700L),
-            "a"),
+            "a",
+            /* watchesExecutors= */ true),
         new MemberMessage.HeartbeatResponse(
             129,
             1_767_225_600_000L,
@@ -404,8 +408,8 @@ class WireFormatTest {
             List.of(KEY.toString()),
             List.of(new FenceCall(new Effect.FenceNode(KEY, 4, FENCING), "web2#1")),
             HOLDS,
-            new QuorumCounter.Settings(
-                Map.of("web1", 2), false, true, true, "web1", 10_000, true)));
+            new QuorumCounter.Settings(Map.of("web1", 2), false, true, true, "web1", 10_000, true),
+            Map.of("web1", 7_100L)));
   }
 
   private static MemberMessage.StatusSnapshot status(Element cib) {

@@ -110,6 +110,9 @@ public sealed interface MemberInput {
     }
   }
 
+  /** The answer to {@link MemberOutput.QueryPower}; a failure or timeout counts as not off. */
+  record PowerQueried(String node, boolean off) implements MemberInput {}
+
   /** A client command, answered by a {@link MemberOutput.ClientResponse} with the same number. */
   record ClientRequest(long request, Command command) implements MemberInput {}
 

@@ -28,6 +28,7 @@ public sealed interface MemberMessage extends Message {
   static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report
         || message instanceof RegisterExecutor
+        || message instanceof ExecutorHeartbeat
         || message instanceof LeaveRequest
         || message instanceof ForwardRequest;
   }
@@ -130,6 +131,8 @@ public sealed interface MemberMessage extends Message {
    * @param holds the resources that may be active on it, after all of its reports
    * @param file the members and the quorum settings in its own file; null until it is upgraded from
    *     0.4
+   * @param silencesMs when it last heard from each node, as in {@code Contacts}; null until it is
+   *     upgraded from 0.4
    */
   record FetchResponse(
       long number,
@@ -141,7 +144,8 @@ public sealed interface MemberMessage extends Message {
       List<String> pendingActions,
       List<FenceCall> fenceCalls,
       List<Hold> holds,
-      @Nullable Settings file)
+      @Nullable Settings file,
+      @Nullable Map<String, Long> silencesMs)
       implements MemberMessage {
     public FetchResponse {
       Require.present(vote, "vote");
@@ -152,6 +156,7 @@ public sealed interface MemberMessage extends Message {
       pendingActions = Require.all(pendingActions, "pendingActions");
       fenceCalls = fenceCalls == null ? List.of() : Require.all(fenceCalls, "fenceCalls");
       holds = Require.all(holds, "holds");
+      silencesMs = silencesMs == null ? null : Require.all(silencesMs, "silencesMs");
     }
 
     /** Returns a copy with a repetition of the vote, whose send time is more recent. */
@@ -166,7 +171,8 @@ public sealed interface MemberMessage extends Message {
           pendingActions,
           fenceCalls,
           holds,
-          file);
+          file,
+          silencesMs);
     }
 
     /** Returns the number of the sender's last report. */
@@ -212,6 +218,7 @@ public sealed interface MemberMessage extends Message {
    *     the follower's clock, by service instance. It shows the follower how old this heartbeat can
    *     be.
    * @param survivor the member that fences first if two members lose contact; null if none does
+   * @param watchesExecutors whether executors must answer, so that their silence is noticed early
    */
   record Heartbeat(
       long term,
@@ -225,7 +232,8 @@ public sealed interface MemberMessage extends Message {
       long lossDetectionMs,
       boolean watchdogsReleased,
       Map<String, Long> respondedMs,
-      @Nullable String survivor)
+      @Nullable String survivor,
+      boolean watchesExecutors)
       implements MemberMessage {
     public Heartbeat {
       if (!LossDetection.isValid(lossDetectionMs)) {
@@ -280,6 +288,16 @@ public sealed interface MemberMessage extends Message {
       implements MemberMessage {
     public HeartbeatResponse {
       Require.name(instance, "instance");
+    }
+  }
+
+  /** An executor's answer to a {@link Heartbeat} that asks for one. */
+  record ExecutorHeartbeat() implements MemberMessage {}
+
+  /** Reports that a fence device considers a silent node to be off. That is not a proof. */
+  record PoweredOff(String node) implements MemberMessage {
+    public PoweredOff {
+      Require.name(node, "node");
     }
   }
 

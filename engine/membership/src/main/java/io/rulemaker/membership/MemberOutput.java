@@ -106,6 +106,17 @@ public sealed interface MemberOutput {
    */
   record CancelFencingWait(String node) implements MemberOutput {}
 
+  /**
+   * Asks the fence devices whether a node is off; the response is a {@link
+   * MemberInput.PowerQueried}.
+   */
+  record QueryPower(String node, long timeoutMs) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.PowerQueried(node, false);
+    }
+  }
+
   /** Answers the {@link MemberInput.ClientRequest} with the same number. */
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
 

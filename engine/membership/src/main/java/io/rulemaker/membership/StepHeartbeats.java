@@ -75,6 +75,7 @@ public final class StepHeartbeats {
         last.lossDetectionMs(),
         last.watchdogsReleased(),
         last.respondedMs(),
-        last.survivor());
+        last.survivor(),
+        last.watchesExecutors());
   }
 }

@@ -29,5 +29,8 @@ public final class Timers {
   /** Triggers the broadcast that recent view changes share. */
   public static final String ANNOUNCEMENT = "announcement";
 
+  /** Fires when a node may have been silent for long enough to ask its fence device. */
+  public static final String SILENCE = "silence";
+
   private Timers() {}
 }

@@ -3,6 +3,7 @@ package io.rulemaker.membership;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.CheckPolicies;
+import io.rulemaker.membership.MemberMessage.ExecutorHeartbeat;
 import io.rulemaker.membership.MemberMessage.FencedInstance;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.MemberMessage.ForwardRequest;
@@ -13,6 +14,7 @@ import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.MemberMessage.Hello;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.MemberMessage.NodeChange;
+import io.rulemaker.membership.MemberMessage.PoweredOff;
 import io.rulemaker.membership.MemberMessage.Recovering;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
@@ -49,6 +51,8 @@ public enum Traffic {
           VoteRejection.class,
           Heartbeat.class,
           HeartbeatResponse.class,
+          ExecutorHeartbeat.class,
+          PoweredOff.class,
           Recovering.class,
           FencedInstance.class);
   private static final Set<Class<?>> SNAPSHOT_TYPES =

@@ -52,6 +52,7 @@ public sealed interface WitnessMessage extends Message {
    * @param heldMs the holder's remaining lease, in ms; 0 if another member could get the vote
    * @param minVersion the minimum configuration version required to get the vote
    * @param stopDigest the digest that was stored with {@code minVersion}, or null
+   * @param exclusiveMs for how long no member but {@code holder} has had the vote, in ms
    */
   record WitnessVoteResponse(
       String witness,
@@ -62,7 +63,8 @@ public sealed interface WitnessMessage extends Message {
       @Nullable String holder,
       long heldMs,
       ConfigurationVersion minVersion,
-      @Nullable String stopDigest)
+      @Nullable String stopDigest,
+      long exclusiveMs)
       implements WitnessMessage {
     public WitnessVoteResponse {
       Require.name(witness, "witness");

@@ -84,7 +84,8 @@ final class LoneExecutor {
             1_000,
             /* watchdogsReleased= */ false,
             Map.of(),
-            null));
+            null,
+            false));
   }
 
   String instance() {

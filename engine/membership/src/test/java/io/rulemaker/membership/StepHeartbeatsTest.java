@@ -27,7 +27,8 @@ class StepHeartbeatsTest {
         1_000,
         /* watchdogsReleased= */ true,
         Map.of("b-1", 900L),
-        null);
+        null,
+        false);
   }
 
   @Test
@@ -80,7 +81,8 @@ class StepHeartbeatsTest {
             1_000,
             /* watchdogsReleased= */ false,
             Map.of(),
-            null);
+            null,
+            false);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
     assertEquals(

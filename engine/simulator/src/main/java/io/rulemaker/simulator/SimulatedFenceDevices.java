@@ -38,6 +38,7 @@ public final class SimulatedFenceDevices {
       </resource-agent>
       """;
   private static final int STATUS_OFF = 2;
+  private static final long MAX_STATUS_MS = 30_000;
 
   private final VirtualCluster cluster;
   private final RandomChoices random;
@@ -52,6 +53,7 @@ public final class SimulatedFenceDevices {
   /** The end of the last of these periods, in ms. */
   private long delayedUntilMs;
 
+  private StatusFault statusFault = StatusFault.NONE;
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
@@ -103,7 +105,7 @@ public final class SimulatedFenceDevices {
     switch (action) {
       case "metadata" -> whenDone.accept(exited(0, metadata(spec)));
       case "list" -> whenDone.accept(exited(0, machineNames()));
-      case "status" -> whenDone.accept(exited(cluster.machine(target).isOn() ? 0 : STATUS_OFF, ""));
+      case "status" -> reportPower(target, spec.timeoutMs(), whenDone);
       case "on", "off", "reboot" -> {
         long delayMs = action.equals("on") ? 0 : Durations.intervalMs(input.get("delay"));
         Runnable request =
@@ -115,6 +117,24 @@ public final class SimulatedFenceDevices {
         }
       }
       default -> whenDone.accept(exited(0, ""));
+    }
+  }
+
+  private void reportPower(String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
+    StatusFault fault =
+        statusFault != StatusFault.NONE && random.percent(50) ? statusFault : StatusFault.NONE;
+    boolean on = cluster.machine(target).isOn() != (fault == StatusFault.WRONG);
+    ProcessOutcome answer = exited(on ? 0 : STATUS_OFF, "");
+    if (fault == StatusFault.SLOW) {
+      long delayMs = random.skewedLow(100, MAX_STATUS_MS);
+      ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", timeoutMs);
+      cluster
+          .time()
+          .after(
+              Math.min(delayMs, timeoutMs),
+              () -> whenDone.accept(delayMs <= timeoutMs ? answer : killed));
+    } else {
+      whenDone.accept(fault == StatusFault.FAILING ? exited(1, "") : answer);
     }
   }
 
@@ -280,6 +300,11 @@ public final class SimulatedFenceDevices {
   public boolean isSlowCommandPending() {
     return normalLatency.isSlow()
         && cluster.time().nowMs() <= delayedUntilMs + RandomChoices.MAX_FENCING_MS;
+  }
+
+  /** Makes half of the answers to {@code status} faulty. */
+  public void setStatusFault(StatusFault fault) {
+    statusFault = fault;
   }
 
   /** Delays power switching by the given time in ms. */

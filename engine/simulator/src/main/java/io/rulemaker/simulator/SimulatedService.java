@@ -298,6 +298,13 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       fence(fence);
     } else if (output instanceof MemberOutput.CancelFencingWait wait) {
       actions.fencer().cancelWait(wait.node());
+    } else if (output instanceof MemberOutput.QueryPower query) {
+      actions
+          .fencer()
+          .queryPower(
+              query.node(),
+              query.timeoutMs(),
+              off -> take(new MemberInput.PowerQueried(query.node(), off)));
     } else if (output instanceof MemberOutput.ClientResponse answer) {
       Consumer<Reply> client = clients.remove(answer.request());
       if (client != null) {

@@ -98,7 +98,8 @@ class ExecutorNodeTest {
             1_000,
             /* watchdogsReleased= */ false,
             Map.of(),
-            null));
+            null,
+            false));
   }
 
   private static List<Long> registeredTerms(List<MemberOutput> outputs) {

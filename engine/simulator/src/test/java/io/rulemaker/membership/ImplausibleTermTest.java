@@ -28,7 +28,7 @@ class ImplausibleTermTest {
     sendFromAll(cluster, new MemberMessage.VoteRejection(1, HUGE, null, "no"));
     sendFromAll(cluster, new MemberMessage.VoteRequest(1, document, null));
     WitnessVoteResponse answer =
-        new WitnessVoteResponse("w", 1, 0, null, HUGE, null, 0, document, null);
+        new WitnessVoteResponse("w", 1, 0, null, HUGE, null, 0, document, null, 0);
     cluster.machines.values().forEach(each -> each.step(new MemberInput.WitnessResponded(answer)));
     assertSurvivesElections(cluster, 1L << 20);
   }

@@ -95,7 +95,8 @@ class InvariantTest {
                 ScriptedCluster.LEASE_MS,
                 /* watchdogsReleased= */ false,
                 Map.of(),
-                null)));
+                null,
+                false)));
     cluster.run(ScriptedCluster.LEASE_MS / 10);
 
     assertEquals(List.of(), cluster.failures);

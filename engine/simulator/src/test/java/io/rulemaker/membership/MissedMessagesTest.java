@@ -111,7 +111,8 @@ class MissedMessagesTest {
         1_000,
         /* watchdogsReleased= */ false,
         Map.of(),
-        null);
+        null,
+        false);
   }
 
   /** Without the rejection, the leader would wait for the result until the operation times out. */

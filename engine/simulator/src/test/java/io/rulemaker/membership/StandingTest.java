@@ -205,7 +205,8 @@ class StandingTest {
             1_000,
             /* watchdogsReleased= */ false,
             respondedMs,
-            null);
+            null,
+            false);
 
     b.step(new MessageReceived("a", heartbeat), arrivalMs);
     return b;

@@ -26,9 +26,13 @@ final class WatchdogClusters {
   }
 
   /** Returns a cluster of members a and b and a witness, with the tutorial's 2 s watchdogs. */
-  static ScriptedCluster twoWithWitness(String home) {
+  static ScriptedCluster twoWithWitness(String home, String... properties) {
     // With freeze, an isolated member keeps db, so only its watchdog prevents a split brain.
-    String cib = cib(home, "witness=w", "no-quorum-policy=freeze");
+    String cib =
+        cib(
+            home,
+            Stream.concat(Stream.of("witness=w", "no-quorum-policy=freeze"), Stream.of(properties))
+                .toArray(String[]::new));
     ScriptedCluster cluster = new ScriptedCluster(Set.of(TWO_NODE), cib, "a", "b");
     cluster.virtual.machines().forEach(machine -> machine.watchdog().forceTimeout(2_000));
     return cluster;

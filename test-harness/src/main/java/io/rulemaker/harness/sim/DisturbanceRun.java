@@ -59,7 +59,8 @@ public final class DisturbanceRun implements Watcher {
     boolean executors = shape.executors() || random.percent(25);
     boolean witness = shape.witness() || (size == 2 && random.percent(70));
     boolean fencing = random.percent(85);
-    boolean watchdogs = fencing && !executors && (size > 2 || witness) && random.percent(60);
+    boolean watchdogs =
+        fencing && !executors && (size > 2 || witness) && (random.percent(60) || shape.watchdogs());
     this.timeout =
         random.percent(50)
             ? LossDetection.DEFAULT
@@ -68,6 +69,7 @@ public final class DisturbanceRun implements Watcher {
 
     Element cib = SmallClusters.independent(seed, nodes, fencing);
     SmallClusters.set(cib, LossDetection.PROPERTY, timeout.toString());
+    shape.drawPowerQueries(seed, cib);
     if (watchdogs) {
       SmallClusters.set(cib, "stonith-watchdog-timeout", "-1");
       SmallClusters.removeFenceDevice(cib);

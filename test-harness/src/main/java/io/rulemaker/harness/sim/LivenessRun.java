@@ -78,12 +78,15 @@ public final class LivenessRun {
     this.fencing =
         random.percent(10)
             ? Fencing.DISABLED
-            : random.percent(50) || shape.executors() ? Fencing.DEVICE : Fencing.WATCHDOG;
+            : (random.percent(50) && !shape.watchdogs()) || shape.executors()
+                ? Fencing.DEVICE
+                : Fencing.WATCHDOG;
     // Skip recovery runs with two members: the survivor may have missed configuration changes.
     this.recovery = size > 2 && random.percent(40);
     this.timeout = RandomSettings.initialTimeout(random);
     this.cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
+    shape.drawPowerQueries(seed, cib);
     addSlowResource();
     // As 'cluster setup' does. With wait_for_all, a survivor that is reset would wait for its peer.
     QuorumCounter.Settings votes =

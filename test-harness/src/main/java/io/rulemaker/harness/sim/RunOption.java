@@ -17,6 +17,8 @@ enum RunOption {
   /** Whether the production failure detector of the bus runs, instead of a model of its timing. */
   FAILURE_DETECTOR(Scope.ENVIRONMENT, 50, "production"),
   FENCE_DEVICE(Scope.ENVIRONMENT, 100, "power power power power scsi fabric"),
+  /** What is wrong with the answers of a device that is asked about silent nodes. */
+  STATUS_FAULT(Scope.ENVIRONMENT, 60, "slow failing wrong"),
   /** Whether a cluster whose watchdogs can fence all nodes has no fence device. */
   WATCHDOG_ONLY(Scope.ENVIRONMENT, 70, "true"),
   /** How long each write takes on all disks. It is less than the shortest lease. */
@@ -101,6 +103,7 @@ enum RunOption {
   PCMK_DELAY_MAX(Scope.DEVICE, 15, "5s"),
   PCMK_ACTION_LIMIT(Scope.DEVICE, 10, "-1 2"),
   PCMK_HOST_CHECK(Scope.DEVICE, 10, "status none"),
+  PCMK_OFF_DETECTION(Scope.DEVICE, 50, "true"),
   PCMK_OFF_RETRIES(Scope.DEVICE, 10, "1 4"),
   PCMK_OFF_TIMEOUT(Scope.DEVICE, 10, "10s"),
   PCMK_ON_RETRIES(Scope.DEVICE, 10, "1 4"),

@@ -55,6 +55,11 @@ final class RunOptions {
         values.putIfAbsent(RunOption.STONITH_WATCHDOG_TIMEOUT, "-1");
       }
     }
+    if (shape.watchdogs()) {
+      values.putIfAbsent(RunOption.STONITH_WATCHDOG_TIMEOUT, "-1");
+      values.remove(RunOption.STONITH_ENABLED);
+    }
+    keepIf(shape.powerQueries(), RunOption.PCMK_OFF_DETECTION);
     if (shape.executors()) {
       values.putIfAbsent(
           RunOption.EXECUTORS, random("executors").pick(RunOption.EXECUTORS.choices()));
@@ -89,6 +94,7 @@ final class RunOptions {
     values
         .keySet()
         .removeIf(option -> option.scope == RunOption.Scope.DEVICE && !has(RunOption.FENCE_DEVICE));
+    keepIf(has(RunOption.PCMK_OFF_DETECTION), RunOption.STATUS_FAULT);
     if ("kafka".equals(get(RunOption.BUS))) {
       values.computeIfPresent(
           RunOption.LOSS_DETECTION,

@@ -5,6 +5,7 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.StatusFault;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.Collections;
 import java.util.List;
@@ -85,6 +86,10 @@ public final class SimulationRun {
       randomFaults.useBrokers(brokers);
     }
     SlowFencing.install(cluster, options.fenceLatency());
+    if (options.has(RunOption.STATUS_FAULT)) {
+      String fault = options.get(RunOption.STATUS_FAULT).toUpperCase(Locale.ROOT);
+      cluster.fencer().setStatusFault(StatusFault.valueOf(fault));
+    }
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
       // A resource with another prerequisite than the default starts before the unfencing.

@@ -84,9 +84,11 @@ class SimulationRunTest {
   @Tag("system")
   void regressionSeedsWithSlowDevicesPass() throws YamlException {
     assertMatchesList(
-        LongStream.of(2194005, 2197930, 2198239, 2198264), seed -> SimulationRun.run(seed, null));
+        LongStream.of(2194005, 2197930, 2198239, 2198264),
+        seed -> SimulationRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
     assertMatchesList(
-        LongStream.of(2196244, 2199445, 2207517), seed -> LivenessRun.run(seed, null));
+        LongStream.of(2196244, 2199445, 2207517),
+        seed -> LivenessRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
   }
 
   /** Each of these seeds has found a call that broke an ordering, a capacity or a dry run. */

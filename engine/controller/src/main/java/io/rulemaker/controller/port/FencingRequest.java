@@ -73,6 +73,11 @@ public record FencingRequest(
     return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, devices, other);
   }
 
+  /** Returns a request for a target that cannot fence first. */
+  public FencingRequest withoutDelays() {
+    return new FencingRequest(target, action, timeoutMs, -1, watchdogMs, devices, null);
+  }
+
   public boolean unfences() {
     return action.equals("on");
   }

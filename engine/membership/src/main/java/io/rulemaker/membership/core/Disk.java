@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.scheduler.config.PowerOffDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disk {
   private final Outbox out;
+  private @Nullable Element inspected;
+  private boolean detectsPowerOff;
   private MemberDocument durable;
   private MemberDocument latest;
   private @Nullable MemberDocument inProgress;
@@ -211,5 +214,14 @@ public final class Disk {
       omitted = latest;
       latest = durable.withPromise(latest.promised());
     }
+  }
+
+  /** Returns whether the configuration may have a device that is asked about silent nodes. */
+  public boolean detectsPowerOff() {
+    if (cib() != inspected) {
+      inspected = cib();
+      detectsPowerOff = PowerOffDetection.isPossibleIn(cib());
+    }
+    return detectsPowerOff;
   }
 }

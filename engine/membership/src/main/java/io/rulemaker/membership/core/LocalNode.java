@@ -44,6 +44,11 @@ public final class LocalNode {
     startedMs = startedMs < 0 ? now : startedMs;
   }
 
+  /** Returns the monotonic time of the first step, in ms. */
+  long startedMs() {
+    return startedMs;
+  }
+
   /** Sets the difference between wall-clock time and monotonic time, in ms. */
   public void setWallOffsetMs(long offsetMs) {
     wallOffsetMs = offsetMs;

@@ -62,6 +62,9 @@ public final class WitnessVote {
    */
   private long grantedLeaseMs;
 
+  /** The latest monotonic time at which another member may have had the vote, in ms. */
+  private long rivalUntilMs;
+
   /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
   private long sinceMs;
 
@@ -260,6 +263,7 @@ public final class WitnessVote {
       term = response.term();
       grantedAtMs = response.sentMs();
       grantedLeaseMs = response.heldMs();
+      rivalUntilMs = self.nowMs() - response.exclusiveMs();
     } else if (response.term() >= term) {
       term = 0;
     }
@@ -288,6 +292,16 @@ public final class WitnessVote {
    */
   private boolean holdsVote(long inTerm) {
     return term == inTerm && self.nowMs() - grantedAtMs <= grantedLeaseMs;
+  }
+
+  /** Returns the monotonic time at which the last granted vote expires, in ms. */
+  public long expiryMs() {
+    return grantedAtMs + grantedLeaseMs;
+  }
+
+  /** Returns by when the vote of every other member had expired, while this one has it; in ms. */
+  public long rivalExpiryMs() {
+    return rivalUntilMs;
   }
 
   /** Returns whether the vote was granted after the last {@link #requireReconfirmation}. */

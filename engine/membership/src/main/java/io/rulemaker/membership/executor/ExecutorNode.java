@@ -357,6 +357,9 @@ public final class ExecutorNode implements Participant {
         registerExecutor();
       }
     } else {
+      if (heartbeat.watchesExecutors()) {
+        out.send(sender, new MemberMessage.ExecutorHeartbeat());
+      }
       repeatLeaveRequest();
       reports
           .dueForResend(nowMs, lease.timeout().leaseMs() / 2)

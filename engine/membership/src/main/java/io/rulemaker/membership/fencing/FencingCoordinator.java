@@ -69,11 +69,14 @@ public final class FencingCoordinator {
   /**
    * Starts a fencing. The result goes to {@code client}, which is null if the controller requested
    * the fencing. A fencing waits for the pending unfencings of its target, which could undo it.
+   *
+   * @param resetByMs when a watchdog wait may end, if that is before its full length; monotonic
    */
   public void begin(
       FenceNode action,
       String origin,
       @Nullable String targetInstance,
+      long resetByMs,
       Collection<String> fencers,
       @Nullable Consumer<FencingResult> client) {
     if (client == null && shareEarlier(action, targetInstance)) {
@@ -85,6 +88,7 @@ public final class FencingCoordinator {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing = add(action, origin, targetInstance, client);
+    fencing.resetByMs = resetByMs;
     if (client == null
         && !action.request().unfences()
         && !fencers.contains(fencing.target())
@@ -254,7 +258,7 @@ public final class FencingCoordinator {
     fencing.tried.add(fencing.fencer);
     fencing.sentMs = self.nowMs();
     fencing.calledMs = self.nowMs();
-fencing.sent = nextRequest(fencing);
+    fencing.sent = nextRequest(fencing);
     FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);
@@ -269,7 +273,7 @@ fencing.sent = nextRequest(fencing);
     FencingRequest request =
         fencing.request().unfences()
             ? fencing.request().limitedTo(fencing.remaining)
-            : fencing.request();
+            : fencing.request().withWatchdogWait(fencing.remainingWaitMs(self.nowMs()));
     return self.options(disk.cib()).text("stonith-timeout").isEmpty()
         ? request.withTimeout(timeoutFactor(request) * request.timeoutMs())
         : request;

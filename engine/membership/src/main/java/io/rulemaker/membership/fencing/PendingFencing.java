@@ -40,9 +40,12 @@ public final class PendingFencing {
   long sentMs;
 
   /** When that node was first asked, in ms. */
- long calledMs;
+  long calledMs;
 
- @Nullable FencingResult worst;
+  /** The time by which the target's watchdog has reset it, if that is known; in ms. */
+  long resetByMs = Long.MAX_VALUE;
+
+  @Nullable FencingResult worst;
   boolean noRetry;
 
   /** Whether the target's service has restarted since the fencing began. */
@@ -221,9 +224,14 @@ public final class PendingFencing {
     } else if (waitsForWatchdog()) {
       detail +=
           "; includes a watchdog wait of %s s unless a fence device succeeds"
-              .formatted(request().watchdogMs() / 1000.0);
+              .formatted(sent.watchdogMs() / 1000.0);
     }
     return new Fencing(target(), request().action(), origin, startWallMs, "pending", detail, 0);
+  }
+
+  /** Returns how much longer to wait for the target's watchdog, in ms; 0 if it is not used. */
+  long remainingWaitMs(long nowMs) {
+    return Math.min(request().watchdogMs(), Math.max(resetByMs, nowMs + 1) - nowMs);
   }
 
   boolean waitsForWatchdog() {

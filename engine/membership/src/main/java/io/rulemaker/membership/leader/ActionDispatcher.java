@@ -409,6 +409,7 @@ final class ActionDispatcher {
           new FenceNode(action.key(), action.term(), request),
           FencingHistory.CLUSTER,
           term.instance(target),
+          promises.resetByMs(target),
           term.followers().names(),
           null);
     }

@@ -22,6 +22,7 @@ import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ final class FencingHandler {
   private final Succession succession;
   private final NodeRegistry registry;
   private final LeaderController control;
+  private final WatchdogPromises promises;
 
   /** The nodes that are reported as waiting for a fence device. */
   private final Set<String> keptOut = new HashSet<>();
@@ -68,6 +70,7 @@ final class FencingHandler {
     this.succession = new Succession(leader);
     this.registry = leader.registry();
     this.control = leader.control();
+    this.promises = leader.promises();
   }
 
   /**
@@ -233,6 +236,7 @@ final class FencingHandler {
         dispatcher.unscheduledFencing(node, request.action()),
         request.tag() == null ? "a client" : "client '" + request.tag() + "'",
         term.instance(node),
+        promises.resetByMs(node),
         term.followers().names(),
         result -> client.accept(fencingReply(node, request.action(), result)));
     loop.submit(List.of());

@@ -88,6 +88,12 @@ public final class ReportHandler {
     Received received = new Received(node, report);
     if (!(report.event() instanceof OperationFinished)) {
       submitCollected();
+      if (report.event() instanceof FencingFinished fencing
+          && fencing.confirmsTargetDown()
+          && fencing.result().byWatchdog()
+          && term.quorate()) {
+        term.revalidateLease(); // The target may have joined a quorum in a later term.
+      }
       term.whenLeaseValid(new LeaderWork.ProcessReports(List.of(received)));
       return;
     }

@@ -137,7 +137,8 @@ public final class Heartbeats {
         self.lossDetectionMs(),
         watchdogsReleased,
         followers.responseTimesMs(),
-        survivor.node());
+        survivor.node(),
+        !view.executors().isEmpty() && disk.detectsPowerOff());
   }
 
   /**

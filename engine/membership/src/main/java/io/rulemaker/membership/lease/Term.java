@@ -112,6 +112,17 @@ public final class Term {
     return quorate && !guard.isLeaseInDoubt();
   }
 
+  /**
+   * Returns whether this leader has standing at a time between two steps. That lasts for at most
+   * two leases after a heartbeat that a quorum has answered, or as long as the witness's vote.
+   */
+  public boolean hasStandingAt(long nowMs) {
+    List<String> members = followers.respondedSince(nowMs - 2 * self.leaseMs());
+    return nowMs - self.nowMs() <= self.leaseMs()
+        && hasConfirmedQuorum()
+        && quorum.isQuorum(nowMs <= witness.expiryMs() ? votesOf(members) : Set.copyOf(members));
+  }
+
   /** Returns whether the followers were a quorum at any time in this term. */
   public boolean hadQuorum() {
     return hadQuorum;
@@ -137,7 +148,8 @@ public final class Term {
   }
 
   public void broadcastHeartbeat() {
-    heartbeats.broadcast(hasConfirmedQuorum());
+    // The votes of a long election may be too old to give anybody standing.
+    heartbeats.broadcast(hasConfirmedQuorum() && hasQuorumResponded());
   }
 
   /** Runs work now, or once the lease is confirmed and no decision is being computed. */

@@ -62,6 +62,7 @@ public final class Member implements Participant {
   private final ElectionHandler elections;
   private final Role role;
   private final ViewHandler views;
+  private final SilentNodes silence;
   private final ClientHandler clients;
   private final MessageHandler messages;
   private final MemberInvariants invariants;
@@ -91,6 +92,7 @@ public final class Member implements Participant {
         new ElectionHandler(out, view, quorum, state, candidacy, campaigner, stepDown, leaderships);
     role = new Role(member, state, leaderMessages, elections, recovery);
     views = new ViewHandler(member, state, elections, recovery, role);
+    silence = new SilentNodes(member, state, this::handleView);
     invariants = new MemberInvariants(self, member.disk(), view, member.replica(), state);
     clients = new ClientHandler(member, state, recovery, stepDown, campaigner);
     messages =
@@ -214,7 +216,7 @@ public final class Member implements Participant {
     boolean quorate = nowMs <= countedOnUntilMs;
     if (leading != null) {
       fenced = leading.fencings().targets().contains(self.name());
-      quorate |= nowMs - self.nowMs() <= self.leaseMs() && leading.term().hasConfirmedQuorum();
+      quorate |= leading.term().hasStandingAt(nowMs);
     }
     return fenced ? Standing.FENCED : quorate ? Standing.COUNTED_ON : Standing.ALONE;
   }
@@ -226,15 +228,18 @@ public final class Member implements Participant {
     }
     self.beginStep(nowMs);
     Follower before = state.follower();
+    member.contacts().recordRole(state.leadership() != null);
     try {
       role.beginStep();
       handleInput(input);
       invariants.check();
       role.finishStep();
+      silence.arm();
       member.alerts().detectChanges();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       handleFailedStep(input, e);
     }
+    member.contacts().recordRole(state.leadership() != null);
     Follower following = state.follower();
     if (following != null
         && !following.equals(before)
@@ -274,7 +279,9 @@ public final class Member implements Participant {
 
   private void handleInput(MemberInput input) {
     if (input instanceof MemberInput.ViewChanged event) {
-      handleView(event.view());
+      silence.handleView(event.view());
+    } else if (input instanceof MemberInput.PowerQueried answer) {
+      silence.handleAnswer(answer);
     } else if (input instanceof MemberInput.Outranked event) {
       stepDown.resign(event.reason());
     } else if (input instanceof MemberInput.DeciderUnavailable event) {
@@ -304,6 +311,7 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.TimerFired fired) {
       switch (fired.timer()) {
         case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
+        case Timers.SILENCE -> silence.handleTimer();
         case Timers.ANNOUNCEMENT -> views.announceView(List.of());
         default -> role.handleTimer(fired.timer());
       }
@@ -324,7 +332,13 @@ public final class Member implements Participant {
     boolean voter = member.view().isMember(sender);
     long limit = voter ? TermFilter.voterLimit(known) : TermFilter.executorLimit(known);
     if (!sender.equals(self.name()) && terms.accepts(sender, message, limit)) {
-      messages.handle(sender, message);
+      member.contacts().recordMessage(sender);
+      if (message instanceof MemberMessage.PoweredOff report) {
+        silence.handleReport(sender, report.node());
+      } else {
+        silence.handleMessage(sender);
+        messages.handle(sender, message);
+      }
     }
   }
 

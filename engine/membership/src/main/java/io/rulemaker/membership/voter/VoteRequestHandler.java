@@ -10,6 +10,7 @@ import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Contacts;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
@@ -38,6 +39,7 @@ final class VoteRequestHandler {
   private final Outbox out;
   private final Disk disk;
   private final MemberView view;
+  private final Contacts contacts;
   private final Quorum quorum;
   private final StatusReplica replica;
   private final Reports localReports;
@@ -56,6 +58,7 @@ final class VoteRequestHandler {
     this.out = member.out();
     this.disk = member.disk();
     this.view = member.view();
+    this.contacts = member.contacts();
     this.quorum = member.quorum();
     this.replica = member.replica();
     this.localReports = member.localReports();
@@ -203,7 +206,8 @@ final class VoteRequestHandler {
             localActions.pendingKeys(),
             localActions.fenceCalls(),
             localActions.holdings().all(),
-            self.settings().quorum()));
+            self.settings().quorum(),
+            contacts.silencesMs()));
   }
 
   private @Nullable StatusSnapshot status(StatusScope scope) {

@@ -22,6 +22,9 @@ public final class Witness {
   private WitnessState ballot;
   private long heldUntilMs;
 
+  /** The latest time at which a member other than the holder may have had the vote, in ms. */
+  private long rivalUntilMs;
+
   /**
    * The persistent state of a witness.
    *
@@ -61,6 +64,7 @@ public final class Witness {
   public Witness(WitnessState ballot, long nowMs) {
     this.ballot = ballot;
     this.heldUntilMs = nowMs + ballot.leaseMs();
+    this.rivalUntilMs = nowMs;
   }
 
   /**
@@ -80,6 +84,7 @@ public final class Witness {
       checkSuccessor(next, nowMs);
       if (!next.equals(ballot)) {
         disk.accept(next);
+        rivalUntilMs = request.node().equals(ballot.holder()) ? rivalUntilMs : heldUntilMs;
         ballot = next;
       }
       heldUntilMs = shortens ? heldUntilMs : nowMs + request.leaseMs();
@@ -99,7 +104,8 @@ public final class Witness {
         ballot.holder(),
         Math.max(0, heldUntilMs - nowMs),
         ballot.kept(),
-        ballot.stopDigest());
+        ballot.stopDigest(),
+        nowMs - rivalUntilMs);
   }
 
   /** Checks a state before it is persisted. */

@@ -157,6 +157,11 @@ public final class LocalWorker implements AutoCloseable {
       whenConfirmed(output, () -> fence(fence));
     } else if (output instanceof MemberOutput.CancelFencingWait wait) {
       whenConfirmed(output, () -> fencer.cancelWait(wait.node()));
+    } else if (output instanceof MemberOutput.QueryPower query) {
+      fencer.queryPower(
+          query.node(),
+          query.timeoutMs(),
+          off -> loop.offer(new MemberInput.PowerQueried(query.node(), off)));
     } else if (output instanceof MemberOutput.AdvanceTerm advance) {
       runner.advanceTerm(advance.term());
 

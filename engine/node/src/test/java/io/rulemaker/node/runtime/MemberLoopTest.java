@@ -48,7 +48,8 @@ class MemberLoopTest {
         1_000,
         /* watchdogsReleased= */ true,
         Map.of(),
-        null);
+        null,
+        false);
   }
 
   @Test

@@ -138,17 +138,25 @@ public record LossDetection(long ms) {
   }
 
   /**
-   * Returns how long to wait, in ms, from the start of fencing until the target's watchdog is
-   * guaranteed to have reset it. "Watchdog timing" in {@code docs/design/protocol.md} derives each
-   * term.
+   * Returns how long after the last contact a member is guaranteed to have been reset, in ms.
+   * "Watchdog timing" in {@code docs/design/protocol.md} derives each term.
+   *
+   * @param deviceMs the timeout of its watchdog device
+   */
+  public long watchdogResetMs(long deviceMs) {
+    return 2 * leaseMs() + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
+  }
+
+  /**
+   * Returns the longest wait from the start of fencing, in ms. It needs no knowledge of the last
+   * contact.
    *
    * @param deviceMs the timeout of the target's watchdog device
    * @param witnessPair whether the only voters are the leader, the target and a witness, so that no
    *     third member can keep the target in a quorum
    */
   public long watchdogWaitMs(long deviceMs, boolean witnessPair) {
-    long leasesMs = (witnessPair ? 2 : 4) * leaseMs();
-    return leasesMs + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
+    return (witnessPair ? 0 : 2 * leaseMs()) + watchdogResetMs(deviceMs);
   }
 
   /** Returns the timeout formatted as a property value, such as {@code 1s} or {@code 300ms}. */

@@ -13,6 +13,7 @@ import io.rulemaker.membership.leader.registry.QuorumFiles;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.lease.LastContacts;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import java.util.ArrayList;
@@ -66,7 +67,14 @@ public record LeaderContext(
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
     publisher.publishStopsFrom(registry::uncommittedStops);
     WatchdogPromises promises =
-        new WatchdogPromises(member, term, committed, control, registry, fencings);
+        new WatchdogPromises(
+            member,
+            term,
+            committed,
+            control,
+            registry,
+            fencings,
+            new LastContacts(member, term, won.votes()));
     return new LeaderContext(
         member,
         start,

@@ -13,7 +13,10 @@ import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.LastContacts;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +40,7 @@ public final class WatchdogPromises {
   private final LeaderController control;
   private final NodeRegistry registry;
   private final FencingCoordinator fencings;
+  private final LastContacts contacts;
 
   /** The members whose missing watchdog promise has already been reported to the operator. */
   private final Map<String, Long> missingSinceMs = new HashMap<>();
@@ -52,7 +56,8 @@ public final class WatchdogPromises {
       CommittedCib committed,
       LeaderController control,
       NodeRegistry registry,
-      FencingCoordinator fencings) {
+      FencingCoordinator fencings,
+      LastContacts contacts) {
     this.self = member.self();
     this.out = member.out();
     this.quorum = member.quorum();
@@ -62,9 +67,10 @@ public final class WatchdogPromises {
     this.control = control;
     this.registry = registry;
     this.fencings = fencings;
+    this.contacts = contacts;
   }
 
-  /** Returns how long to wait for a node's watchdog, in ms; 0 if it is not relied on. */
+  /** Returns the longest wait for a node's watchdog, in ms; 0 if it is not relied on. */
   public long waitMs(String node) {
     WatchdogPromise promise = promiseOf(node);
     // The previous leader may have announced a longer time that this one does not use yet.
@@ -74,6 +80,26 @@ public final class WatchdogPromises {
         .watchdogMs(
             promise == null ? null : promise.extendedToLossDetection(configuredMs),
             quorum.voters().areWitnessAnd(self.name(), node));
+  }
+
+  /**
+   * Returns when the wait of a fencing that begins now may end at the earliest, in monotonic ms. It
+   * counts from the last contact, unless the user has configured a minimum.
+   */
+  public long resetByMs(String node) {
+    WatchdogPromise promise = promiseOf(node);
+    if (promise == null || !term.quorate() || node.equals(self.name())) {
+      return Long.MAX_VALUE;
+    }
+    LossDetection longest =
+        new LossDetection(
+            promise
+                .extendedToLossDetection(self.lossDetection(committed.cib()).ms())
+                .extendedToLossDetection(self.lossDetection(control.cib()).ms())
+                .lossDetectionMs());
+    return Math.max(
+        contacts.of(node, longest.leaseMs()) + longest.watchdogResetMs(promise.deviceMs()),
+        self.nowMs() + new WatchdogOptions(self.options(control.cib())::value).minWaitMs());
   }
 
   private @Nullable WatchdogPromise promiseOf(String node) {

@@ -1,0 +1,46 @@
+package io.rulemaker.membership.core;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** When this member last heard from each node. All times are monotonic, in ms. */
+public final class Contacts {
+  private final LocalNode self;
+  private final MemberView view;
+  private final Map<String, Long> heardMs = new HashMap<>();
+
+  /** When this member last led. Before this instance started, anything may have happened. */
+  private long ledMs = Long.MIN_VALUE;
+
+  Contacts(LocalNode self, MemberView view) {
+    this.self = self;
+    this.view = view;
+  }
+
+  /** Records the role of this member. Call at the beginning and at the end of every step. */
+  public void recordRole(boolean leads) {
+    ledMs = leads || ledMs == Long.MIN_VALUE ? self.nowMs() : ledMs;
+  }
+
+  public void recordMessage(String sender) {
+    heardMs.put(sender, self.nowMs());
+  }
+
+  /** Returns the time of a node's last message, or else that of the start of this instance. */
+  public long heardMs(String node) {
+    return heardMs.getOrDefault(node, self.startedMs());
+  }
+
+  /**
+   * Returns for how long each other node has been silent, except the connected executors. The entry
+   * of this member is the time for which it has not led.
+   */
+  public Map<String, Long> silencesMs() {
+    Map<String, Long> silences = new TreeMap<>();
+    heardMs.forEach((node, ms) -> silences.put(node, self.nowMs() - ms));
+    view.executors().forEach(silences::remove);
+    silences.put(self.name(), self.nowMs() - ledMs);
+    return silences;
+  }
+}

@@ -1,0 +1,173 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Contacts;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.Leadership;
+import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.voter.MemberState.Follower;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes a silent node from the view as soon as its fence device reports that it is off, instead
+ * of after the loss detection time. It is then fenced like any lost node, so a wrong answer is not
+ * unsafe. The leader asks about its followers, and the senior followers ask about the leader.
+ */
+final class SilentNodes {
+  /** How many followers ask about their leader, one lease apart. */
+  private static final int ASKING_FOLLOWERS = 2;
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Contacts contacts;
+  private final QuorumState state;
+  private final Consumer<ClusterView> views;
+  private final PowerQueries queries = new PowerQueries();
+
+  /** The nodes in the view of the bus that are reported to be off. */
+  private final Set<String> off = new HashSet<>();
+
+  private ClusterView connected = new ClusterView(0, List.of());
+
+  /** When the timer expires, in ms; null if it is not set. */
+  private @Nullable Long dueMs;
+
+  /** Creates a filter that passes the views without the nodes that are off to {@code views}. */
+  SilentNodes(MemberContext member, QuorumState state, Consumer<ClusterView> views) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.contacts = member.contacts();
+    this.state = state;
+    this.views = views;
+  }
+
+  void handleView(ClusterView next) {
+    connected = next;
+    off.retainAll(next.members());
+    List<String> on = next.members().stream().filter(node -> !off.contains(node)).toList();
+    views.accept(new ClusterView(next.number(), on, next.brokered(), next.cutOff()));
+  }
+
+  /** Returns a node to the view, because it is evidently on. */
+  void handleMessage(String sender) {
+    if (off.remove(sender)) {
+      handleView(connected);
+    }
+  }
+
+  /** Sets the timer if there is a node to watch. Call at the end of every step. */
+  void arm() {
+    if (dueMs == null
+        && (state.leadership() != null || state.follower() != null)
+        && disk.detectsPowerOff()) {
+      setTimer(self.nowMs() + heartbeatMs());
+    }
+  }
+
+  private long heartbeatMs() {
+    return self.lease().timeout().heartbeatMs();
+  }
+
+  private void setTimer(long atMs) {
+    dueMs = atMs;
+    out.timer(Timers.SILENCE, atMs - self.nowMs());
+  }
+
+  void handleTimer() {
+    // After a stall of this member, the messages that have arrived must be processed first.
+    boolean stalled = dueMs == null || self.nowMs() - dueMs > heartbeatMs();
+    dueMs = null;
+    if (stalled || view.isIsolated() || !disk.detectsPowerOff()) {
+      return;
+    }
+    long nextMs = self.nowMs() + self.leaseMs() - heartbeatMs();
+    for (Map.Entry<String, Long> watched : toleratedSilencesMs().entrySet()) {
+      long silentAtMs = contacts.heardMs(watched.getKey()) + watched.getValue();
+      if (silentAtMs <= self.nowMs()) {
+        query(watched.getKey());
+      } else {
+        nextMs = Math.min(nextMs, silentAtMs);
+      }
+    }
+    setTimer(nextMs);
+  }
+
+  /** Returns the nodes that this member watches, each with the silence that causes a query. */
+  private Map<String, Long> toleratedSilencesMs() {
+    Map<String, Long> watched = new TreeMap<>();
+    Leadership leadership = state.leadership();
+    Follower follower = state.follower();
+    if (leadership != null) {
+      Followers followers = leadership.term().followers();
+      followers.others().forEach(node -> watched.put(node, self.leaseMs()));
+      // An executor gets only one heartbeat in each lease.
+      followers.executors().forEach(node -> watched.put(node, self.leaseMs() + heartbeatMs()));
+    } else if (follower != null) {
+      int rank =
+          view.members().stream()
+              .filter(node -> !node.equals(follower.leader()))
+              .toList()
+              .indexOf(self.name());
+      if (rank >= 0 && rank < ASKING_FOLLOWERS) {
+        watched.put(follower.leader(), (rank + 1) * self.leaseMs());
+      }
+    }
+    return watched;
+  }
+
+  /** A query ends before the bus detects the loss, so it does not overlap that node's fencing. */
+  private void query(String node) {
+    long heardMs = contacts.heardMs(node);
+    long timeoutMs = heardMs + self.lossDetectionMs() - self.nowMs();
+    if (timeoutMs > heartbeatMs()
+        && self.options(disk.cib()).options().fencingEnabled
+        && queries.tryBegin(node, heardMs, self.nowMs(), self.lossDetectionMs())) {
+      out.add(new MemberOutput.QueryPower(node, timeoutMs));
+    }
+  }
+
+  void handleAnswer(MemberInput.PowerQueried answer) {
+    String node = answer.node();
+    if (queries.finish(node, answer.off(), contacts.heardMs(node)) && isConnected(node)) {
+      out.note("'" + node + "' is lost: it is silent, and its fence device reports that it is off");
+      out.sendAll(view.others(), new MemberMessage.PoweredOff(node));
+      exclude(node);
+    }
+  }
+
+  /** Handles the answer that another member has received, unless the node has just been heard. */
+  void handleReport(String sender, String node) {
+    if (view.others().contains(sender)
+        && isConnected(node)
+        && self.nowMs() - contacts.heardMs(node) > heartbeatMs()) {
+      exclude(node);
+    }
+  }
+
+  private boolean isConnected(String node) {
+    return view.others().contains(node) || view.executors().contains(node);
+  }
+
+  private void exclude(String node) {
+    off.add(node);
+    handleView(connected);
+  }
+}
