@@ -156,8 +156,8 @@
   witness: true
   edits:
     - class: io.rulemaker.scheduler.config.LossDetection
-      find: '(witnessPair ? 2 : 4) * leaseMs()'
-      replace: '0'
+      find: 'return 2 * leaseMs() + selfFencingGraceMs'
+      replace: 'return selfFencingGraceMs'
 
 - name: fencing-target-keeps-standing
   safeguard: A heartbeat that names a member as a fencing target gives it no standing.

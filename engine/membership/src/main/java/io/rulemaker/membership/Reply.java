@@ -356,8 +356,8 @@ public sealed interface Reply extends Message {
       @Nullable String deviceDigest,
       @Nullable WatchdogWait watchdogWait,
       boolean fellBack,
- boolean overdue) {
- /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
+      boolean overdue) {
+    /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
     public enum WatchdogWait {
       /** The target is assumed to run no resources. */
       ELAPSED,
@@ -383,7 +383,17 @@ public sealed interface Reply extends Message {
 
     Fencing withoutDetail() {
       return new Fencing(
-          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, watchdogWait, fellBack, overdue);
+          target,
+          action,
+          origin,
+          atMs,
+          outcome,
+          "",
+          tookMs,
+          deviceDigest,
+          watchdogWait,
+          fellBack,
+          overdue);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

@@ -52,12 +52,12 @@ class WitnessWatchdogTest {
   }
 
   @Test
-  void waitsForTwoMoreLeasesIfThereIsAThirdMember() {
+  void waitsNoLongerIfThereIsAThirdMember() {
     ScriptedCluster three = WatchdogClusters.three("b");
     three.virtual.machine("b").watchdog().forceTimeout(2_000);
-
-    assertEquals(8_700, waitForB(WatchdogClusters.twoWithWitness("b")));
-    assertEquals(10_700, waitForB(three));
+    // The last contact is within one heartbeat interval of the loss.
+    assertEquals(8_500, waitForB(WatchdogClusters.twoWithWitness("b")), 200);
+    assertEquals(8_500, waitForB(three), 200);
   }
 
   @Test

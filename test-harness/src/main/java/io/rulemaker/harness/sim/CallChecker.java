@@ -41,9 +41,6 @@ final class CallChecker implements Watcher {
 
   private final Set<Instance> departing = new HashSet<>();
 
-  /** The targets of the migrations whose source has crashed. A probe shows if a guest arrived. */
-  private final Set<Instance> expected = new HashSet<>();
-
   private final Map<Service, Long> startCalledMs = new HashMap<>();
   private final Map<Service, Long> activatedMs = new HashMap<>();
 
@@ -123,13 +120,14 @@ final class CallChecker implements Watcher {
       departing.remove(instance);
     } else if (request.probes()) {
       learnOfLoss(instance::equals);
-      if (result.exitCode() == ExitCode.NOT_RUNNING && expected.remove(instance)) {
-        active.remove(instance);
+      if (result.exitCode() == ExitCode.NOT_RUNNING
+          && departing.stream().noneMatch(each -> each.service.equals(service))) {
+        active.remove(instance); // A migration has ended before the guest arrived.
       }
     } else if (succeeded && request.is(Task.STOP)) {
       active.remove(instance);
-      expected.remove(instance);
     } else if (succeeded && request.is(Task.MIGRATE_FROM)) {
+      active.add(instance);
       usable.add(instance);
     } else if (succeeded
         && request.is(service.type() == Type.PROMOTABLE ? Task.PROMOTE : Task.START)
@@ -154,12 +152,7 @@ final class CallChecker implements Watcher {
     usable.stream()
         .filter(each -> each.node.equals(node))
         .forEach(each -> lost.put(each, Long.MAX_VALUE));
-    for (Instance guest : departing) {
-      active.stream()
-          .filter(each -> guest.node.equals(node) && each.service.equals(guest.service))
-          .forEach(expected::add);
-    }
-    Stream.of(active, usable, departing, expected)
+    Stream.of(active, usable, departing)
         .forEach(set -> set.removeIf(each -> each.node.equals(node)));
   }
 

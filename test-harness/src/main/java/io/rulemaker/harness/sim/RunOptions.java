@@ -9,9 +9,11 @@ import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.FenceLatency;
 import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.StatusFault;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -149,6 +151,11 @@ final class RunOptions {
 
   FenceLatency fenceLatency() {
     return fenceLatency;
+  }
+
+  StatusFault statusFault() {
+    return StatusFault.valueOf(
+        values.getOrDefault(RunOption.STATUS_FAULT, "none").toUpperCase(Locale.ROOT));
   }
 
   boolean fencesPower() {

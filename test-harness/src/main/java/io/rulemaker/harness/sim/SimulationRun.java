@@ -86,10 +86,7 @@ public final class SimulationRun {
       randomFaults.useBrokers(brokers);
     }
     SlowFencing.install(cluster, options.fenceLatency());
-    if (options.has(RunOption.STATUS_FAULT)) {
-      String fault = options.get(RunOption.STATUS_FAULT).toUpperCase(Locale.ROOT);
-      cluster.fencer().setStatusFault(StatusFault.valueOf(fault));
-    }
+
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
       // A resource with another prerequisite than the default starts before the unfencing.
@@ -179,7 +176,9 @@ public final class SimulationRun {
     new BrokerOutages(cluster, options.random("outages"))
         .runOnHealthyCluster(cib, this::awaitRecoveryFromBrokerOutage);
     TicketFaults tickets = new TicketFaults(cluster, randomFaults, options.random("tickets"));
+    cluster.fencer().setStatusFault(options.statusFault());
     injectFaults(tickets, options.random("plan"));
+    cluster.fencer().setStatusFault(StatusFault.NONE);
     operator.beginRepair(new ConfigurationRepair(cluster, cib));
     membership.finish(this::intervene);
     cluster.pass(5_000);

@@ -97,7 +97,8 @@ class SimulationRunTest {
   void regressionSeedsOfPlansPass() throws YamlException {
     assertMatchesList(
         LongStream.of(
-            2201137, 2205152, 2205609, 2205791, 2205799, 2206005, 2206289, 2208215, 2208442),
+            2201137, 2205152, 2205609, 2205791, 2205799, 2206005, 2206289, 2208215, 2208442,
+            2208850),
         seed -> PlanRun.run(seed, null));
   }
 

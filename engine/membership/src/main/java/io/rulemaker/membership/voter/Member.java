@@ -109,7 +109,8 @@ public final class Member implements Participant {
             elections,
             recovery,
             stepDown,
-            role);
+            role,
+            silence);
   }
 
   private static MemberDocument usable(@Nullable MemberDocument document) {
@@ -333,12 +334,8 @@ public final class Member implements Participant {
     long limit = voter ? TermFilter.voterLimit(known) : TermFilter.executorLimit(known);
     if (!sender.equals(self.name()) && terms.accepts(sender, message, limit)) {
       member.contacts().recordMessage(sender);
-      if (message instanceof MemberMessage.PoweredOff report) {
-        silence.handleReport(sender, report.node());
-      } else {
-        silence.handleMessage(sender);
-        messages.handle(sender, message);
-      }
+      silence.handleMessage(sender);
+      messages.handle(sender, message);
     }
   }
 

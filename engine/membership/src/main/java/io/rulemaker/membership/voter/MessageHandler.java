@@ -32,7 +32,8 @@ record MessageHandler(
     ElectionHandler elections,
     Recovery recovery,
     StepDown stepDown,
-    Role role) {
+    Role role,
+    SilentNodes silence) {
   /** Handles a message. Executors may send only the message types that are allowed for them. */
   void handle(String sender, Message message) {
     if (!view.isMember(sender)
@@ -73,6 +74,10 @@ record MessageHandler(
     } else if (message instanceof MemberMessage.Heartbeat heartbeat) {
       view.observeTerm(heartbeat.term());
       role.handleHeartbeat(sender, heartbeat);
+    } else if (message instanceof MemberMessage.PoweredOff report) {
+      silence.handleReport(sender, report.node());
+    } else if (message instanceof MemberMessage.ExecutorHeartbeat) {
+      return; // Only its arrival matters.
     } else if (message instanceof MemberMessage.Recovering announcement) {
       recovery.handleAnnouncement(sender, announcement);
     } else if (message instanceof MemberMessage.Readmit readmission) {

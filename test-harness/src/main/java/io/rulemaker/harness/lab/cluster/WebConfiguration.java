@@ -44,8 +44,14 @@ public final class WebConfiguration {
    * @param withServer false for only the address, if the cluster does not manage the web servers
    */
   public static String failover(String address, boolean fencing, boolean withServer) {
-    String resources = (fencing ? device() : "") + (withServer ? group(address) : vip(address));
-    return sticky(Map.of("stonith-enabled", fencing, "stonith-action", "off"), resources);
+    return failover(address, fencing ? device() : "", withServer);
+  }
+
+  /** Returns the same with the given XML of fence devices; fencing is disabled if it is empty. */
+  public static String failover(String address, String devices, boolean withServer) {
+    String resources = devices + (withServer ? group(address) : vip(address));
+    return sticky(
+        Map.of("stonith-enabled", !devices.isEmpty(), "stonith-action", "off"), resources);
   }
 
   /** Returns a configuration with these properties and resources, which do not fail back. */

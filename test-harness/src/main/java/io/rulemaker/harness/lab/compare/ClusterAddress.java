@@ -5,6 +5,7 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.cluster.AddressMonitor;
 import io.rulemaker.harness.lab.cluster.ClusterStack;
+import io.rulemaker.harness.lab.cluster.IpmiControllers;
 import io.rulemaker.harness.lab.cluster.PacemakerStack;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
@@ -49,6 +50,16 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
     for (String host : lab().plan().hostNames()) {
       lab().faults().recordAgentCalls(host, "ocf:heartbeat:IPaddr2");
       startUnmanagedServer(host);
+    }
+    if (failover.fencing == Fencing.IPMI) {
+      IpmiControllers controllers = new IpmiControllers(lab());
+      controllers.install();
+      for (String host : lab().plan().hostNames()) {
+        controllers.startOn(host);
+      }
+      cluster.configure(
+          WebConfiguration.failover(cluster.address(), controllers.devices(), managesServer()));
+      return;
     }
     boolean fencing = failover.fencing != Fencing.NONE;
     cluster.configure(WebConfiguration.failover(cluster.address(), fencing, managesServer()));
@@ -103,6 +114,8 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
   public void disrupt(String active) throws LabException {
     if (failover == FailoverCase.MOVE) {
       cluster.stack().move(lab(), active, resource(), lab().plan().hostsExcept(active).get(0));
+    } else if (failover == FailoverCase.UNPLUGGED_LEADER) {
+      lab().network().unplug(active);
     } else {
       lab().powerOff(active);
     }
@@ -115,6 +128,11 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
     } else {
       awaitConverged();
       lab().powerOn(host);
+      if (failover == FailoverCase.UNPLUGGED_LEADER) {
+        lab().network().plug(host);
+      } else if (failover.fencing == Fencing.IPMI) {
+        new IpmiControllers(lab()).startOn(host);
+      }
       startUnmanagedServer(host);
     }
   }

@@ -44,7 +44,13 @@ record FailoverBenchmark(FailoverCase failover, Contender contender) implements 
   ToleranceBenchmark tolerance() {
     FailoverCase cluster =
         switch (failover) {
-          case FOLLOWER, LEADER, FENCED_FOLLOWER, FENCED_LEADER ->
+          case FOLLOWER,
+              LEADER,
+              FENCED_FOLLOWER,
+              FENCED_LEADER,
+              UNPLUGGED_LEADER,
+              IPMI_FOLLOWER,
+              IPMI_LEADER ->
               contender.product == Product.KEEPALIVED
                   ? FailoverCase.LEADER
                   : FailoverCase.FENCED_LEADER;

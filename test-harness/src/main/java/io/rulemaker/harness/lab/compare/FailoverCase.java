@@ -11,6 +11,9 @@ enum FailoverCase {
   LEADER("Three hosts, no fencing: the leader loses power", 3, Fencing.NONE, true),
   FENCED_FOLLOWER("Three hosts, fence device: a follower loses power", 3, Fencing.DEVICE, false),
   FENCED_LEADER("Three hosts, fence device: the leader loses power", 3, Fencing.DEVICE, true),
+  UNPLUGGED_LEADER("Three hosts, fence device: the leader is unplugged", 3, Fencing.DEVICE, true),
+  IPMI_FOLLOWER("Three hosts, fence_ipmilan: a follower loses power", 3, Fencing.IPMI, false),
+  IPMI_LEADER("Three hosts, fence_ipmilan: the leader loses power", 3, Fencing.IPMI, true),
   WITNESS_FOLLOWER(
       "Two hosts, witness and watchdog: the follower loses power", 2, Fencing.WATCHDOG, false),
   WITNESS_LEADER(
@@ -23,6 +26,7 @@ enum FailoverCase {
   enum Fencing {
     NONE,
     DEVICE,
+    IPMI,
     WATCHDOG
   }
 
@@ -55,6 +59,8 @@ enum FailoverCase {
     return switch (this) {
       case LEADER -> true; // With VRRP, the host that has the address is always the leader.
       case WITNESS_FOLLOWER, WITNESS_LEADER -> contender.product == Product.RULEMAKER;
+      case UNPLUGGED_LEADER, IPMI_FOLLOWER, IPMI_LEADER ->
+          contender == Contender.RULEMAKER || contender == Contender.PACEMAKER;
       case MOVE ->
           contender.product == Product.RULEMAKER
               ? contender != Contender.RULEMAKER_LAN

@@ -46,7 +46,7 @@ record FailoverPhases(FailoverCase failover, Messages messages, FailoverLog log)
     Optional<Long> acted =
         switch (failover.fencing) {
           case NONE -> started;
-          case DEVICE -> log.first(FENCE_AGENT, elected.orElse(sinceMs));
+          case DEVICE, IPMI -> log.first(FENCE_AGENT, elected.orElse(sinceMs));
           case WATCHDOG -> log.first(messages.decided(), elected.orElse(sinceMs));
         };
     Map<Metric, Long> phases = new EnumMap<>(Metric.class);

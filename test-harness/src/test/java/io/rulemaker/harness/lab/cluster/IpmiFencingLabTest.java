@@ -41,7 +41,7 @@ class IpmiFencingLabTest {
   void createCluster() throws LabException, IOException {
     hosts = PackagedHosts.boot("bmc", 3);
     lab = hosts.lab();
-    hosts.install("bmc", "/usr/local/sbin/bmc");
+    new IpmiControllers(lab).install();
     hosts.on(FIRST, "umask 077; rulemaker cluster init demo " + String.join(" ", MEMBERS));
     Invitations.join(lab, FIRST);
     StringBuilder configuration = new StringBuilder();

@@ -16,7 +16,7 @@ class RealAgentsLabTest {
   @Test
   void ipmiReportsWrongPasswordAndWaitsForSlowController() throws LabException, IOException {
     try (PackagedHosts hosts = PackagedHosts.boot("ipmi", 2)) {
-      hosts.install("bmc", "/usr/local/sbin/bmc");
+      new IpmiControllers(hosts.lab()).install();
       hosts.on(FIRST, "systemd-run bmc run");
       hosts.await(FIRST, "fence_ipmilan -a 127.0.0.1 -P -C 3 -l ha -p example -o status");
       hosts.create(FIRST, "node2");
