@@ -94,7 +94,7 @@
     - class: io.rulemaker.fencing.watchdog.WatchdogFeeder
       find: 'store.load()'
       replace: >-
-        store.load().map(old -> new WatchdogState(old.timeoutMs(), NO_DEADLINE))
+        store.load().map(old -> WatchdogState.withoutDeadline(old.timing()))
 
 - name: watchdog-released-before-commit
   safeguard: >-

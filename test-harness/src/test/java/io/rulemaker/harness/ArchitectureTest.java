@@ -68,6 +68,7 @@ class ArchitectureTest {
           // These classes write to devices, pipes, sysctls, or files in /run, which do not persist.
           "AgentTools",
           "Console",
+          "DeviceReservation",
           "KernelSettings",
           "RunningAgents",
           "SbdGuard",

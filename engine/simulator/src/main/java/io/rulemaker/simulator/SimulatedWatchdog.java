@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.watchdog.WatchdogDevice;
 import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.fencing.watchdog.WatchdogState;
+import io.rulemaker.fencing.watchdog.WatchdogTiming;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.Optional;
@@ -63,11 +64,11 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
   }
 
   @Override
-  public long open(long requestedMs) {
+  public WatchdogTiming open(long requestedMs) {
     open = true;
     timeoutMs = requestedMs == 0 ? timeoutMs : driver.applyAsLong(requestedMs);
     feed();
-    return timeoutMs;
+    return WatchdogTiming.exact(timeoutMs);
   }
 
   @Override

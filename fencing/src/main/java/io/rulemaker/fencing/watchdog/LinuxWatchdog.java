@@ -7,9 +7,12 @@ import com.sun.jna.NativeLong;
 import com.sun.jna.Platform;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,8 +21,8 @@ import java.util.Optional;
  * A watchdog of the Linux kernel, controlled through the ioctls of {@code linux/watchdog.h}.
  *
  * <p>An emulated watchdog, such as the named pipe of a lab host, has no ioctls. Its timeout, in
- * seconds, is read from the file {@code PATH.timeout}. It cannot detect a close, so {@link
- * #release} feeds it explicitly.
+ * seconds, is read from the file {@code PATH.timeout}, and the driver that it imitates, if any,
+ * from {@code PATH.identity}. It cannot detect a close, so {@link #release} feeds it explicitly.
  */
 public final class LinuxWatchdog implements WatchdogDevice {
   /** The first watchdog of the machine. */
@@ -37,9 +40,13 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private static final long WDIOC_SETOPTIONS = IOR | 0x45704;
   private static final long WDIOC_SETTIMEOUT = 3L << 30 | 0x45706;
   private static final long WDIOC_GETTIMEOUT = IOR | 0x45707;
+  private static final long WDIOC_SETPRETIMEOUT = 3L << 30 | 0x45708;
+  private static final long WDIOC_GETPRETIMEOUT = IOR | 0x45709;
 
-  /** The size of {@code struct watchdog_info}, in ints. The first int holds the option flags. */
-  private static final int INFO_INTS = 10;
+  /** The size of {@code struct watchdog_info}. It begins with the option flags. */
+  private static final int INFO_BYTES = 40;
+
+  private static final int IDENTITY_OFFSET = 8;
 
   /**
    * The option flag of drivers that keep counting down when the process dies. Other drivers disarm
@@ -53,6 +60,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private static final byte MAGIC_CLOSE = 'V';
 
   private final Path path;
+  private final WatchdogFiles files;
   private volatile LibC libc;
   private int descriptor = -1;
   private boolean emulated;
@@ -70,6 +78,33 @@ public final class LinuxWatchdog implements WatchdogDevice {
   /** Creates the watchdog without accessing the device. */
   public LinuxWatchdog(Path path) {
     this.path = path;
+    this.files = new WatchdogFiles(path, Path.of("/sys"));
+  }
+
+  LinuxWatchdog(Path path, WatchdogFiles files, LibC libc) {
+    this.path = path;
+    this.files = files;
+    this.libc = libc;
+  }
+
+  /** Returns whether the device exists, under its usual name or reserved. */
+  public boolean exists() {
+    return Files.exists(files.locate());
+  }
+
+  /** Returns whether the driver reports that the device cannot be stopped once it is armed. */
+  public boolean hasNowayout() {
+    return files.hasNowayout();
+  }
+
+  /** Returns whether other programs could open the device although it is armed. */
+  public boolean isExposed() {
+    return files.isKernelDevice() && !files.isReservable();
+  }
+
+  /** Returns whether a path names this device. */
+  public boolean hasPath(Path other) {
+    return files.reservation().equals(new WatchdogFiles(other, Path.of("/sys")).reservation());
   }
 
   /**
@@ -79,7 +114,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
    * @throws IOException with a message for the operator
    */
   public void check() throws IOException {
-    if (!Files.isWritable(path)) {
+    if (!Files.isWritable(files.locate())) {
       throw new IOException(
           "watchdog '%s' does not exist or is not writable; load its driver, or correct"
                   .formatted(path)
@@ -124,31 +159,69 @@ public final class LinuxWatchdog implements WatchdogDevice {
   }
 
   @Override
-  public long open(long requestedMs) throws IOException {
+  public WatchdogTiming open(long requestedMs) throws IOException {
     check();
     try {
-      descriptor = libc.open(path.toString(), O_WRONLY | O_CLOEXEC);
+      descriptor = libc.open(files.locate().toString(), O_WRONLY | O_CLOEXEC);
     } catch (LastErrorException e) {
       throw new IOException(e.getMessage() + "; stop any other program that uses the device", e);
     }
     try {
-      int options = ioctl(WDIOC_GETSUPPORT, new int[INFO_INTS]);
-      if (requestedMs > 0) {
-        trySetTimeout((int) ((requestedMs + 999) / 1000));
+      WatchdogTiming timing = configure((int) ((requestedMs + 999) / 1000));
+      feed(); // ipmi_watchdog starts only now.
+      if (files.isReservable()) {
+        files.reservation().acquire();
       }
-      return (options & WDIOF_MAGICCLOSE) == 0 ? 0 : 1000L * ioctl(WDIOC_GETTIMEOUT, new int[1]);
+      return timing;
     } catch (LastErrorException e) {
-      emulated = e.getErrorCode() == ENOTTY;
-      return emulated ? declaredTimeoutMs() : 0;
+      emulated = e.getErrorCode() == ENOTTY && !files.isKernelDevice();
+      return emulated ? declaredTiming() : WatchdogTiming.UNKNOWN;
+    } catch (IOException e) {
+      return WatchdogTiming.UNKNOWN; // The device is open, so the caller must still feed it.
     }
   }
 
-  private void trySetTimeout(int seconds) {
+  /** Makes the device tolerate the given time without a feed; 0 keeps its timeout. */
+  private WatchdogTiming configure(int seconds) {
+    byte[] info = new byte[INFO_BYTES];
+    libc.ioctl(descriptor, new NativeLong(WDIOC_GETSUPPORT, true), (Object) info);
+    int options = ByteBuffer.wrap(info).order(ByteOrder.nativeOrder()).getInt();
+    WatchdogDriver driver =
+        WatchdogDriver.of(
+            Native.toString(Arrays.copyOfRange(info, IDENTITY_OFFSET, INFO_BYTES), "US-ASCII"));
+
+    boolean accepted = seconds == 0 || trySet(WDIOC_SETTIMEOUT, seconds);
+    if (pretimeoutSeconds() > 0) {
+      accepted &= trySet(WDIOC_SETPRETIMEOUT, 0);
+    }
+    if (pretimeoutSeconds() > 0 && seconds > 0) {
+      accepted &= trySet(WDIOC_SETTIMEOUT, seconds + pretimeoutSeconds());
+    }
+    // ipmi_watchdog reports the requested values even if its controller has not accepted them.
+    boolean reliable =
+        driver == WatchdogDriver.IPMI
+            ? accepted && files.ipmiStopsHost()
+            : (options & WDIOF_MAGICCLOSE) != 0;
+    return reliable
+        ? driver.timing(ioctl(WDIOC_GETTIMEOUT, new int[1]), pretimeoutSeconds())
+        : WatchdogTiming.UNKNOWN;
+  }
+
+  /** Returns false if the device has a fixed value, or does not support this one. */
+  private boolean trySet(long request, int seconds) {
     try {
-      ioctl(WDIOC_SETTIMEOUT, new int[] {seconds});
+      ioctl(request, new int[] {seconds});
+      return true;
     } catch (LastErrorException e) {
-      // The device has a fixed timeout or does not support this value. The timeout that is read
-      // back afterwards is authoritative.
+      return false;
+    }
+  }
+
+  private int pretimeoutSeconds() {
+    try {
+      return ioctl(WDIOC_GETPRETIMEOUT, new int[1]);
+    } catch (LastErrorException e) {
+      return 0; // The driver has no pretimeouts.
     }
   }
 
@@ -157,12 +230,12 @@ public final class LinuxWatchdog implements WatchdogDevice {
     return data[0];
   }
 
-  private long declaredTimeoutMs() {
+  private WatchdogTiming declaredTiming() {
     try {
-      String seconds = Files.readString(Path.of(path + ".timeout")).strip();
-      return 1000L * Integer.parseUnsignedInt(seconds);
-    } catch (IOException | NumberFormatException e) {
-      return 0;
+      return WatchdogDriver.of(files.declared("identity").orElse(""))
+          .timing(Integer.parseUnsignedInt(files.declared("timeout").orElse("0")), 0);
+    } catch (NumberFormatException e) {
+      return WatchdogTiming.UNKNOWN;
     }
   }
 
@@ -183,6 +256,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
     }
     write(MAGIC_CLOSE);
     close();
+    files.reservation().release();
   }
 
   private void write(byte value) throws IOException {

@@ -5,13 +5,12 @@ import java.io.IOException;
 /** A device that resets the machine unless it is fed in time, even after the process exits. */
 public interface WatchdogDevice {
   /**
-   * Opens the device, which arms and feeds it.
+   * Opens the device, which arms and feeds it. No other program can use it until {@link #disarm}.
    *
-   * @param requestedMs the timeout to set; 0 to keep the current one
-   * @return the timeout that the device confirms, in ms, which may differ from the requested one; 0
-   *     if the device cannot be relied on to reset the machine within a known time
+   * @param requestedMs how long the device should tolerate not being fed; 0 to keep its timeout
+   * @return the timing that the device confirms, which may differ from the request
    */
-  long open(long requestedMs) throws IOException;
+  WatchdogTiming open(long requestedMs) throws IOException;
 
   /** Restarts the countdown of the open device. */
   void feed() throws IOException;

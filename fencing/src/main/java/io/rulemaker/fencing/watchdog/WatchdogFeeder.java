@@ -88,7 +88,7 @@ public final class WatchdogFeeder {
     this.idle = idle;
     this.warnings = warnings;
     this.state = store.load().orElse(null);
-    this.appliedMs = state == null ? DISABLED : state.timeoutMs();
+    this.appliedMs = state == null ? DISABLED : state.timing().timeoutMs();
     this.lastFeedMs = clock.getAsLong();
   }
 
@@ -113,7 +113,7 @@ public final class WatchdogFeeder {
     if (state == null) {
       return Optional.ofNullable(lastWarning);
     }
-    return state.timeoutMs() == 0 ? Optional.of(unreliable()) : Optional.empty();
+    return state.timing().isKnown() ? Optional.empty() : Optional.of(unreliable());
   }
 
   /** Records that the node has joined the cluster. The next {@link #tick} arms the device. */
@@ -126,15 +126,21 @@ public final class WatchdogFeeder {
    * or confirmed no timeout.
    */
   public synchronized long confirmedTimeoutMs() {
-    return state == null ? 0 : state.timeoutMs();
+    return state == null ? 0 : state.timing().timeoutMs();
+  }
+
+  /** Returns {@link WatchdogTiming#resetMs}, or 0 if the device is not armed. */
+  public synchronized long resetMs() {
+    return state == null ? 0 : state.timing().resetMs();
   }
 
   /**
-   * Returns the timeout that this node may promise, in ms. It is 0 until there is a feeding
-   * deadline, so no stall can postpone a deadline on which another node relies.
+   * Returns the timeout that this node may promise, in ms; see {@link WatchdogTiming#promiseMs}. It
+   * is 0 until there is a feeding deadline, so no stall can postpone a deadline on which another
+   * node relies.
    */
   public synchronized long promisedTimeoutMs() {
-    return state == null || state.feedUntilMs() == NO_DEADLINE ? 0 : state.timeoutMs();
+    return state == null ? 0 : state.promisedMs();
   }
 
   /**
@@ -194,10 +200,10 @@ public final class WatchdogFeeder {
 
   private void arm() throws IOException {
     // Persist the state before arming, so that a restarted process cannot miss an armed device.
-    store.save(new WatchdogState(0, NO_DEADLINE));
-    long confirmedTimeoutMs;
+    store.save(WatchdogState.withoutDeadline(WatchdogTiming.UNKNOWN));
+    WatchdogTiming timing;
     try {
-      confirmedTimeoutMs = device.open(requestedMs);
+      timing = device.open(requestedMs);
     } catch (IOException e) {
       if (state == null) {
         store.clear(); // The next process must not take over a device that was never armed.
@@ -206,29 +212,31 @@ public final class WatchdogFeeder {
     }
     open = true;
     appliedMs = requestedMs;
-    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
-    if (confirmedTimeoutMs == 0) {
+    state = WatchdogState.withoutDeadline(timing);
+    if (!timing.isKnown()) {
       warn(unreliable());
-    } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
+    } else if (requestedMs != 0 && timing.timeoutMs() != requestedMs) {
       warn(
           ("Watchdog %s has a timeout of %d ms, not the requested %d ms; watchdog fencing waits"
                   + " for the actual timeout")
-              .formatted(device, confirmedTimeoutMs, requestedMs));
+              .formatted(device, timing.timeoutMs(), requestedMs));
     }
   }
 
   private String unreliable() {
-    return "Watchdog %s does not report its timeout, or stops when the service dies."
+    return "Watchdog %s does not report its timeout, stops when the service dies, or is set to take no action."
             .formatted(device)
         + " It cannot fence this node; use another driver, such as softdog";
   }
 
   private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs, long queuedMs)
       throws IOException {
-    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs));
+    state = withDeadline(selfFencing, safe, nowMs - queuedMs);
 
     if (nowMs <= state.feedUntilMs()) {
-      openIfClosed();
+      if (!open) {
+        reopen(selfFencing.timeout());
+      }
       device.feed();
       lastFeedMs = nowMs;
       if (clock.getAsLong() - WATCHDOG_FEED_INTERVAL_MS > state.feedUntilMs()) {
@@ -249,20 +257,24 @@ public final class WatchdogFeeder {
   /** A stall that spans the deadline suppresses the last feeds, so the countdown ends earlier. */
   private long closeAtMs() {
     long countdownStartMs = Math.min(state.feedUntilMs(), lastFeedMs + WATCHDOG_FEED_INTERVAL_MS);
-    return countdownStartMs + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS;
+    return countdownStartMs + state.timing().timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS;
   }
 
-  private long deadline(SelfFencing selfFencing, boolean safe, long checkedMs) {
+  private WatchdogState withDeadline(SelfFencing selfFencing, boolean safe, long checkedMs) {
+    WatchdogTiming timing = state.timing();
+    boolean promised = state.feedUntilMs() != NO_DEADLINE;
     boolean mustSelfFence =
-        selfFencing.mode() == Mode.REQUIRED
-            || (selfFencing.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
-    if (!mustSelfFence || state.timeoutMs() == 0) {
-      return NO_DEADLINE;
+        selfFencing.mode() == Mode.REQUIRED || (selfFencing.mode() == Mode.ENDING && promised);
+    if (!mustSelfFence || !timing.isKnown()) {
+      return WatchdogState.withoutDeadline(timing);
     }
-    long afterGraceMs = checkedMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
-    if (safe) {
-      return afterGraceMs;
-    }
+    long promisedMs = promised ? state.promisedMs() : timing.promiseMs(selfFencing.timeout());
+    long afterGraceMs = checkedMs + timing.graceMs(selfFencing.timeout(), promisedMs);
+    return new WatchdogState(
+        timing, promisedMs, safe ? afterGraceMs : unsafeDeadline(selfFencing, afterGraceMs));
+  }
+
+  private long unsafeDeadline(SelfFencing selfFencing, long afterGraceMs) {
     long untilMs = Math.min(state.feedUntilMs(), afterGraceMs);
     boolean extend =
         selfFencing.standing() == Standing.ALONE && selfFencing.aloneMs() < afterGraceMs - untilMs;
@@ -303,7 +315,10 @@ public final class WatchdogFeeder {
 
   private void disarm() throws IOException {
     if (state != null) {
-      openIfClosed();
+      if (!open) {
+        device.open(state.timing().timeoutMs());
+        open = true;
+      }
       device.disarm();
       open = false;
       state = null;
@@ -313,12 +328,14 @@ public final class WatchdogFeeder {
 
   /**
    * Opens the device with the timeout that was already reported to the cluster, even if another
-   * timeout has been requested since.
+   * timeout has been requested since. A device that fails to confirm it does not end the promise.
    */
-  private void openIfClosed() throws IOException {
-    if (!open) {
-      state = new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs());
-      open = true;
+  private void reopen(LossDetection detection) throws IOException {
+    WatchdogTiming timing = device.open(state.timing().timeoutMs());
+    open = true;
+    if (timing.isKnown() && !timing.equals(state.timing())) {
+      long promisedMs = state.feedUntilMs() == NO_DEADLINE ? 0 : timing.promiseMs(detection);
+      state = new WatchdogState(timing, promisedMs, state.feedUntilMs());
     }
   }
 

@@ -11,11 +11,11 @@ import java.util.Optional;
 
 /**
  * Stores the {@link WatchdogState} in the runtime directory, as one line: boot ID, format version,
- * timeout and deadline. The line has a fixed length and is overwritten in place, which also works
- * on a full file system.
+ * timeout, deadline, reset time and promise. The line has a fixed length and is overwritten in
+ * place, which also works on a full file system.
  */
 public final class WatchdogStateFile implements WatchdogState.Store {
-  private static final FormatVersion FORMAT = new FormatVersion("watchdog state", 1);
+  private static final FormatVersion FORMAT = new FormatVersion("watchdog state", 2);
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private final Path file;
@@ -43,11 +43,23 @@ public final class WatchdogStateFile implements WatchdogState.Store {
       return Optional.empty();
     }
     try {
+      if (fields[1].equals("1")) {
+        return Optional.of(fromVersion1(Long.parseLong(fields[2]), Long.parseLong(fields[3])));
+      }
       FORMAT.check(fields[1]);
-      return Optional.of(new WatchdogState(Long.parseLong(fields[2]), Long.parseLong(fields[3])));
+      WatchdogTiming timing =
+          new WatchdogTiming(Long.parseLong(fields[2]), Long.parseLong(fields[4]));
+      return Optional.of(
+          new WatchdogState(timing, Long.parseLong(fields[5]), Long.parseLong(fields[3])));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       throw new IOException("watchdog state '" + file + "' is corrupt; reboot this machine", e);
     }
+  }
+
+  /** Version 1 took every device to be exact. The feeder corrects that when it opens the device. */
+  private static WatchdogState fromVersion1(long timeoutMs, long feedUntilMs) {
+    long promisedMs = feedUntilMs == WatchdogState.NO_DEADLINE ? 0 : timeoutMs;
+    return new WatchdogState(WatchdogTiming.exact(timeoutMs), promisedMs, feedUntilMs);
   }
 
   @Override
@@ -60,11 +72,13 @@ public final class WatchdogStateFile implements WatchdogState.Store {
     String line =
         String.format(
             Locale.ROOT,
-            "%s %d %20d %20d\n",
+            "%s %d %20d %20d %20d %20d\n",
             bootId,
             FORMAT.number(),
-            state.timeoutMs(),
-            state.feedUntilMs());
+            state.timing().timeoutMs(),
+            state.feedUntilMs(),
+            state.timing().resetMs(),
+            state.promisedMs());
     Files.write(
         file,
         line.getBytes(StandardCharsets.US_ASCII),

@@ -40,6 +40,33 @@ class WatchdogFeederTest {
   void createDevice() throws IOException {
     device = Files.createFile(directory.resolve("watchdog"));
     Files.writeString(directory.resolve("watchdog.timeout"), "60\n");
+    Files.writeString(directory.resolve("watchdog.identity"), "Software Watchdog\n");
+  }
+
+  @Test
+  void promisesSecondTimeoutOfUnknownDriverButClosesBeforeTheFirst() throws IOException {
+    Files.writeString(directory.resolve("watchdog.identity"), "iTCO_wdt\n");
+    WatchdogFeeder feeder = joined();
+
+    assertEquals(120_000, feeder.promisedTimeoutMs());
+    assertEquals(120_000, newProcess().promisedTimeoutMs());
+    assertEquals(3_000 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void correctsPromiseOfVersion1WhenItOpensTheDevice() throws IOException {
+    Files.writeString(directory.resolve("watchdog.identity"), "iTCO_wdt\n");
+    Files.writeString(directory.resolve("state"), bootId + " 1 60000 3000\n");
+
+    assertEquals(120_000, joined().promisedTimeoutMs());
+  }
+
+  @Test
+  void keepsDeadlineIfDeviceFailsToConfirmItsTimeoutAgain() throws IOException {
+    joined();
+    Files.delete(directory.resolve("watchdog.timeout"));
+
+    assertEquals(3_000 + 60_000 - 400, lastFeedMs(joined()));
   }
 
   @Test
