@@ -155,7 +155,7 @@ class WireFormatTest {
         new Command.GetDiagnostics("web1", 5, 7, 0),
         new Reply.Chunk("YQ==", true),
         new Command.GetWatchdog("web1"),
-        new Reply.WatchdogStatus(true, 5000, 6000, ""),
+        new Reply.WatchdogStatus(true, 5000, 6000, 12000, "", List.of("it is a virtual machine")),
         new Command.OnBehalfOf("alice", List.of("ops"), new Command.ConfirmDown("web1")),
         new Command.GetRecording(129, 7, true),
         new Command.GetVersions("0.7"),

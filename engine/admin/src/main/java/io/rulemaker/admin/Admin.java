@@ -10,6 +10,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.IntegrityCheck;
 import io.rulemaker.admin.change.RemoteChangeValidator;
+import io.rulemaker.admin.change.WatchdogGuard;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.connection.TimeLimitedConnection;
@@ -77,6 +78,9 @@ public final class Admin {
     IntegrityCheck.require(() -> connection.state().cib(), change.configuration());
     Reply conflict =
         change.forced() ? null : analyze(new RemoteChangeValidator(connection.state(), change));
+    if (conflict == null && !change.forced()) {
+      WatchdogGuard.require(connection, connection.state(), change.configuration());
+    }
     return conflict != null ? conflict : connection.ask(change.withOriginUser(caller.name()));
   }
 

@@ -45,7 +45,8 @@ public final class WatchdogChanges {
 
   /**
    * Makes every member arm its watchdog, and then enables watchdog fencing. Changes nothing if a
-   * node cannot comply, and reverts the change if a device fails when it is armed.
+   * node cannot comply or, unless the change is forced, reports a risk. Reverts the change if a
+   * device fails when it is armed.
    *
    * @param timeoutMs the timeout of the devices, 2 s to 10 min
    */
@@ -62,7 +63,8 @@ public final class WatchdogChanges {
     return context -> {
       Reply.State state = context.state();
       Map<String, WatchdogStatus> members = statuses(context);
-      requireCompliance(state, members, timeoutMs);
+      requireCompliance(state, members, timeoutMs, context.options().force());
+      risks(members).forEach(risk -> context.warn("warning: " + risk));
       warnIfWitnessIsDisconnected(context, state);
       ClusterProperties before = properties(state);
       // Keep a minimum wait that the operator has configured.
@@ -132,7 +134,7 @@ public final class WatchdogChanges {
   }
 
   private static void requireCompliance(
-      Reply.State state, Map<String, WatchdogStatus> members, long timeoutMs) {
+      Reply.State state, Map<String, WatchdogStatus> members, long timeoutMs, boolean force) {
     ConfigurationEdit edit = enable(new ConfigurationEdit(state.cib()), timeoutMs, "-1");
     Element enabled = Cibs.with(state.cib(), edit.property("have-watchdog", "true").result());
     List<String> problems = new ArrayList<>(TimeoutCheck.errors(enabled, LossDetection.MIN_MS));
@@ -148,10 +150,22 @@ public final class WatchdogChanges {
         .filter(node -> node.remote && coverage.isUnfenceable(node))
         .map(node -> node.name + ": a watchdog cannot fence an executor; give it a fence device")
         .forEach(problems::add);
+    String hint = problems.isEmpty() ? " Use --force to accept the risk." : "";
+    if (!force) {
+      risks(members).stream().filter(risk -> !problems.contains(risk)).forEach(problems::add);
+    }
     if (!problems.isEmpty()) {
       throw CONDITION_NOT_MET.exception(
-          "Cannot enable watchdog fencing, nothing was changed: %s.", String.join(". ", problems));
+          "Cannot enable watchdog fencing, nothing was changed: %s.%s",
+          String.join(". ", problems), hint);
     }
+  }
+
+  private static List<String> risks(Map<String, WatchdogStatus> members) {
+    List<String> risks = new ArrayList<>();
+    members.forEach(
+        (node, status) -> status.risks().forEach(risk -> risks.add(node + ": " + risk)));
+    return risks;
   }
 
   private static void warnIfWitnessIsDisconnected(ChangeContext context, Reply.State state) {
@@ -200,10 +214,14 @@ public final class WatchdogChanges {
       throw CONDITION_NOT_MET.exception(
           "Cannot arm the watchdogs: %s.", String.join(". ", problems));
     }
-    latest.forEach(
-        (node, status) ->
-            context.note(
-                node + ": watchdog armed with a timeout of " + text(status.confirmedMs())));
+    latest.forEach((node, status) -> context.note(node + ": " + describe(status)));
+  }
+
+  private static String describe(WatchdogStatus status) {
+    String armed = "watchdog armed with a timeout of " + text(status.confirmedMs());
+    return status.resetMs() > status.confirmedMs()
+        ? armed + "; failover allows " + text(status.resetMs()) + " for the reset by this driver"
+        : armed;
   }
 
   private static void set(ChangeContext context, String timeout, String wait, String description)
@@ -254,11 +272,9 @@ public final class WatchdogChanges {
           node,
           reply instanceof WatchdogStatus status
               ? status
-              : new WatchdogStatus(
-                  false,
-                  0,
-                  0,
-                  "it is unreachable; start its service, or remove it from the cluster"));
+              : WatchdogStatus.disarmed(
+                  "it is unreachable; start its service, or remove it from the cluster",
+                  List.of()));
     }
     return statuses;
   }

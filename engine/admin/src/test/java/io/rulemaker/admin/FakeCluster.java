@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,9 @@ public final class FakeCluster implements LiveConnection {
   /** The configuration versions, newest first. */
   public final List<Reply.StoredVersion> past =
       new ArrayList<>(List.of(version("made", "test", ChangePurpose.EDIT, cib)));
+
+  /** The risks that each member reports for its watchdog. */
+  public final Map<String, List<String>> watchdogRisks = new HashMap<>();
 
   /** The active policies. */
   public List<PolicySource> policies = List.of();
@@ -246,6 +250,9 @@ public final class FakeCluster implements LiveConnection {
 
   @Override
   public Reply ask(Command command) {
+    if (command instanceof Command.GetWatchdog cmd) {
+      return Reply.WatchdogStatus.disarmed("", watchdogRisks.getOrDefault(cmd.node(), List.of()));
+    }
     if (!(command instanceof Command.Query)) {
       receivedCommands.add(command);
     }

@@ -46,8 +46,9 @@ class WatchdogChangesTest {
   private Reply status(String node) {
     boolean enabled = configuration().contains("watchdog-timeout");
     return enabled && node.equals(failsToArm)
-        ? new Reply.WatchdogStatus(false, 0, 0, "it is busy")
-        : new Reply.WatchdogStatus(enabled, 5_000, 5_000, problems.getOrDefault(node, ""));
+        ? Reply.WatchdogStatus.disarmed("it is busy", List.of())
+        : new Reply.WatchdogStatus(
+            enabled, 5_000, 5_000, 5_000, problems.getOrDefault(node, ""), List.of());
   }
 
   private String configuration() {

@@ -279,12 +279,26 @@ public sealed interface Reply extends Message {
    * @param armed whether the member has armed the device
    * @param requestedMs the timeout that the member requested when it armed the device
    * @param confirmedMs the timeout that the device uses; 0 if it is not armed or reports none
+   * @param resetMs the longest time from a feed to the reset; 0 like {@code confirmedMs}
    * @param problem why the watchdog cannot fence the member, with the remedy; empty if it can
+   * @param risks why watchdog fencing is unsafe on the member, each with its remedy
    */
-  record WatchdogStatus(boolean armed, long requestedMs, long confirmedMs, String problem)
+  record WatchdogStatus(
+      boolean armed,
+      long requestedMs,
+      long confirmedMs,
+      long resetMs,
+      String problem,
+      List<String> risks)
       implements Reply {
     public WatchdogStatus {
       Require.present(problem, "problem");
+      risks = Require.copyOrEmpty(risks, "risks");
+    }
+
+    /** Returns the status of a device that is not armed. */
+    public static WatchdogStatus disarmed(String problem, List<String> risks) {
+      return new WatchdogStatus(false, 0, 0, 0, problem, risks);
     }
   }
 
@@ -356,8 +370,8 @@ public sealed interface Reply extends Message {
       @Nullable String deviceDigest,
       @Nullable WatchdogWait watchdogWait,
       boolean fellBack,
- boolean overdue) {
- /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
+      boolean overdue) {
+    /** The end of a watchdog wait, which neither confirms nor rules out a reboot. */
     public enum WatchdogWait {
       /** The target is assumed to run no resources. */
       ELAPSED,
@@ -383,7 +397,17 @@ public sealed interface Reply extends Message {
 
     Fencing withoutDetail() {
       return new Fencing(
-          target, action, origin, atMs, outcome, "", tookMs, deviceDigest, watchdogWait, fellBack, overdue);
+          target,
+          action,
+          origin,
+          atMs,
+          outcome,
+          "",
+          tookMs,
+          deviceDigest,
+          watchdogWait,
+          fellBack,
+          overdue);
     }
 
     /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */

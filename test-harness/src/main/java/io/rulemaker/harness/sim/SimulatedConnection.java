@@ -64,6 +64,10 @@ final class SimulatedConnection implements LiveConnection {
     if (command instanceof Command.GetVersions request) {
       return versions.read(member.name(), request.version());
     }
+    if (command instanceof Command.GetWatchdog) {
+      // The node service answers this, not the member. Simulated machines count as physical.
+      return Reply.WatchdogStatus.disarmed("", List.of());
+    }
     consecutiveQueries = command instanceof Command.Query ? consecutiveQueries + 1 : 0;
     if (consecutiveQueries > MAX_POLLS) {
       throw TIMEOUT.exception("The operator stopped waiting.");

@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The settings with which an existing cluster will run under Rulemaker, and the issues that block
@@ -37,9 +39,15 @@ public final class AdoptionPlan {
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none
    * @param isMissing tests whether an agent is not installed on this host
+   * @param watchdogRisk returns why watchdog fencing is unsafe on this host
    * @throws AdminException if a file is unreadable or invalid
    */
-  public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing) {
+  public AdoptionPlan(
+      Element cib,
+      Path membership,
+      Path sbd,
+      Predicate<AgentId> isMissing,
+      Supplier<Optional<String>> watchdogRisk) {
     Element configuration = cib.getOrCreateChild("configuration");
     Map<String, String> namesById = new HashMap<>();
     for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
@@ -54,6 +62,11 @@ public final class AdoptionPlan {
     AdoptionBlockers.findUnfenceable(cib, SbdDevice.split(SbdSettings.read(sbd).disks()), findings);
     TimeoutCheck.errors(cib, LossDetection.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
+    if (new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
+      watchdogRisk
+          .get()
+          .ifPresent(risk -> findings.block("watchdog fencing is unsafe on this host: " + risk));
+    }
     HostSettings.LOCAL.differences().forEach(findings::note);
     runsBooth =
         AgentUse.of(configuration).stream()
@@ -121,7 +134,7 @@ public final class AdoptionPlan {
     long waitMs = lossDetection.watchdogWaitMs(seconds * 1_000L, /* witnessPair= */ false);
     if (options.isEnabled() && waitMs > options.minWaitMs()) {
       findings.note(
-          "watchdog fencing will wait %d s, which is derived from %s and the watchdog timeout"
+          "watchdog fencing will wait %d s, which is derived from %s and the watchdog timeout, or longer with a hardware watchdog"
               .formatted(Durations.toSeconds(waitMs), LossDetection.PROPERTY));
     }
     if (options.isEnabled() && former.quorum().containsKey("two_node")) {

@@ -27,6 +27,7 @@ import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
+import io.rulemaker.node.safety.WatchdogRisks;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,7 +232,8 @@ public final class AdoptCommand implements Callable<Integer> {
     Path settings =
         sbd != null ? sbd : SBD_SETTINGS.stream().filter(Files::exists).findFirst().orElse(null);
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      return new AdoptionPlan(cib, membership, settings, agents::lacks);
+      return new AdoptionPlan(
+          cib, membership, settings, agents::lacks, WatchdogRisks::virtualMachine);
     }
   }
 
@@ -297,7 +299,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void finish() throws IOException {
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
-    session.apply(Adoption.finish(read(saved), force, TIMEOUT_SECONDS));
+    session.apply(
+        Adoption.finish(read(saved), force, TIMEOUT_SECONDS), session.options().withForce(force));
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
   }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
       "Enable or disable watchdog fencing for the whole cluster, without a restart. 'enable' checks"
           + " every node first, and changes nothing if one cannot comply. It then arms the watchdog"
           + " of every member, loading softdog on hosts that have none, and enables fencing.",
-      "The setting also applies after a reboot, and to members that join later. Watchdog fencing is"
-          + " not safe on virtual machines."
+      "The setting also applies after a reboot, and to members that join later. It is refused"
+          + " if a member is a virtual machine, because a watchdog stops while its machine is paused."
     },
     exitCodeList = {
       "0:success",
@@ -50,7 +50,8 @@ public final class WatchdogCommand implements Runnable {
 
   @Option(
       names = {"-f", "--force"},
-      description = "Apply the change even if validation fails. The nodes are still checked.")
+      description =
+          "Apply the change even if validation fails or a member reports a risk, such as being a virtual machine. Every member still needs a usable device.")
   private boolean force;
 
   @Override

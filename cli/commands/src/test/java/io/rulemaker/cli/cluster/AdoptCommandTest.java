@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.Main;
+import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.NodeIndexes;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -298,7 +301,7 @@ class AdoptCommandTest {
     corosync(3, "", "");
     property("stonith-watchdog-timeout", "30s");
     sbd = "#SBD_DEVICE=/dev/sdz\nSBD_WATCHDOG_DEV=\"/dev/watchdog1\"\nSBD_WATCHDOG_TIMEOUT=15\n";
-    NodeConfig config = adopted();
+    NodeConfig config = adopted("--force"); // The test may run on a virtual machine.
     assertEquals(Path.of("/dev/watchdog1"), config.watchdog());
     assertEquals(15_000, config.watchdogTimeoutMs());
     assertPrinted("watchdog fencing will wait 46 s");
@@ -339,6 +342,19 @@ class AdoptCommandTest {
     corosync(3, "", "");
     nodes = "<node id='1' uname='web.example.com'/>";
     assertRefused("node 1 is named 'web', but 'web.example.com' in the CIB");
+  }
+
+  @Test
+  void rejectsWatchdogFencingOnlyOnAVirtualMachine() throws Exception {
+    corosync(3, "", "");
+    property("stonith-watchdog-timeout", "30s");
+    adopt("--check");
+    Element cib = ClusterReader.read(directory.resolve("cib.xml"), ClusterReader.Status.NONE);
+
+    for (Optional<String> risk : List.of(Optional.of("it is virtual"), Optional.<String>empty())) {
+      AdoptionPlan plan = new AdoptionPlan(cib, membership, null, agent -> false, () -> risk);
+      assertEquals(risk.isEmpty(), plan.report(List.of()).adoptable());
+    }
   }
 
   @Test

@@ -394,7 +394,8 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
             0,
             null,
             Reply.Fencing.WatchdogWait.ELAPSED,
-            false, false));
+            false,
+            false));
     cluster.fencings.add(
         new Reply.Fencing(
             "n3",
@@ -406,7 +407,8 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
             0,
             null,
             Reply.Fencing.WatchdogWait.CANCELED,
-            false, false));
+            false,
+            false));
     for (String text : List.of(ok("status"), ok("fence", "history"))) {
       assertTrue(text.contains("watchdog fencing of n2 successful: "), text);
       assertTrue(text.contains("watchdog fencing of n3 canceled: "), text);

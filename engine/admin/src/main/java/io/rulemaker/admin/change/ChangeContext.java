@@ -187,6 +187,9 @@ public final class ChangeContext {
         return;
       }
       IntegrityCheck.require(state::cib, edit.result());
+      if (validation != Validation.NONE && !options.force()) {
+        WatchdogGuard.require(connection, state, edit.result());
+      }
       if (validation == Validation.FULL) {
         validate(state, edit.result(), attempt == 1);
       } else if (validation == Validation.STEP) {

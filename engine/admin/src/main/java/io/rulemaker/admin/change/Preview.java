@@ -143,4 +143,9 @@ final class Preview implements LiveConnection {
   public boolean isOnThisMachine() {
     return live.isOnThisMachine();
   }
+
+  @Override
+  public boolean isOffline() {
+    return live.isOffline();
+  }
 }

@@ -6,6 +6,7 @@ import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.DiskHealth;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -36,6 +37,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
     FENCING_DISABLED,
     DATA_DIRECTORY_UNWRITABLE,
     SBD_NOT_READY,
+    WATCHDOG_UNSAFE,
     POSSIBLE_HOLDER,
     POLICY_DISABLED,
     POLICY_CONFLICT,
@@ -58,8 +60,12 @@ public record SafetyWarning(Kind kind, String node, String message) {
   /** Returns all warnings except those about SBD, which are expensive to compute. */
   public static List<SafetyWarning> withoutSbd(Reply.State state) {
     List<SafetyWarning> warnings = new ArrayList<>();
-    if (!ClusterProperties.of(state.cib(), Cibs.nowSeconds()).fencingEnabled()) {
+    ClusterProperties properties = ClusterProperties.of(state.cib(), Cibs.nowSeconds());
+    if (!properties.fencingEnabled()) {
       warnings.add(FENCING_DISABLED);
+    } else if (new WatchdogOptions(properties::value).isEnabled()) {
+      NodeState.privateValues(state.cib(), WatchdogOptions.RISK_ATTRIBUTE)
+          .forEach((node, risk) -> warnings.add(watchdogUnsafe(node, risk)));
     }
     NodeState.privateValues(state.cib(), DiskHealth.ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
@@ -85,6 +91,11 @@ public record SafetyWarning(Kind kind, String node, String message) {
 
   private static SafetyWarning sbdNotReady(String node, String problem) {
     return new SafetyWarning(Kind.SBD_NOT_READY, node, "SBD cannot fence " + node + ": " + problem);
+  }
+
+  private static SafetyWarning watchdogUnsafe(String node, String risk) {
+    return new SafetyWarning(
+        Kind.WATCHDOG_UNSAFE, node, "Watchdog fencing is unsafe on " + node + ": " + risk + ".");
   }
 
   private static SafetyWarning unwritable(String node, String reason) {

@@ -4,10 +4,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.CibRuleEvaluator;
-import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ConfigurationReader;
 import io.rulemaker.scheduler.config.Lifetime;
-import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -18,20 +16,6 @@ import java.util.List;
 
 /** Validates a complete configuration. */
 public final class ConfigurationVerifier {
-  /**
-   * The warning reported whenever watchdog fencing is enabled, because the configuration does not
-   * show whether the nodes are virtual machines.
-   */
-  private static final Problem PAUSED_WATCHDOG =
-      new Problem(
-          Problem.Severity.WARNING,
-          Code.UNSAFE,
-          "<crm_config>",
-          "watchdog fencing is unsafe on virtual machines: softdog and emulated watchdogs stop while"
-              + " the machine is paused, so its resources can be active twice when it resumes",
-          "on virtual machines, use a fence device for the hypervisor and run"
-              + " 'rulemaker cluster watchdog disable'");
-
   private static final String NO_STICKINESS =
       "Note: resource-stickiness is not set, so healthy resources can move, with downtime, whenever"
           + " a node joins or leaves (to prevent that, set 'rsc_defaults resource-stickiness=1')";
@@ -92,8 +76,8 @@ public final class ConfigurationVerifier {
 
   /**
    * Returns the problems found by {@link #verify}, plus advisory warnings about ignored options and
-   * monitors, node attributes, fence races, watchdog fencing, and leftover constraints from
-   * commands such as move or ban. It adds no errors, so that every input path has the same ones.
+   * monitors, node attributes, fence races, and leftover constraints from commands such as move or
+   * ban. It adds no errors, so that every input path has the same ones.
    */
   public static List<Problem> review(Element cib) {
     Cluster cluster = check(cib, true);
@@ -106,9 +90,6 @@ public final class ConfigurationVerifier {
     Element configuration = cib.child("configuration");
     if (configuration == null) {
       return problems;
-    }
-    if (new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
-      problems.add(PAUSED_WATCHDOG);
     }
     for (Element location : configuration.descendants("rsc_location")) {
       if (location.get("id", "").matches("cli-(prefer|ban|standby)-.*")) {

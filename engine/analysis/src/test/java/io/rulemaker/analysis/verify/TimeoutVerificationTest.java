@@ -23,8 +23,7 @@ class TimeoutVerificationTest {
     "stonith-watchdog-timeout=10s no-quorum-policy=ignore, ERROR, cannot be combined",
     "fencing-watchdog-timeout=-1 no-quorum-policy=Ignore, ERROR, cannot be combined",
     "stonith-watchdog-timeout=10s no-quorum-policy=freeze, WARNING, without quorum is reset",
-    "stonith-watchdog-timeout=10s no-quorum-policy=demote, WARNING, without quorum is reset",
-    "stonith-watchdog-timeout=10s, WARNING, unsafe on virtual machines: softdog"
+    "stonith-watchdog-timeout=10s no-quorum-policy=demote, WARNING, without quorum is reset"
   })
   void reportsInvalidOrUnsafeSetting(String properties, Problem.Severity severity, String text) {
     List<Problem> problems = ConfigurationVerifier.review(cib(properties));
@@ -32,13 +31,6 @@ class TimeoutVerificationTest {
     assertTrue(
         problems.stream().anyMatch(p -> p.severity() == severity && p.message().contains(text)),
         problems.toString());
-  }
-
-  @Test
-  void advisesCommandThatAlsoDisarmsWatchdogs() {
-    String problems = ConfigurationVerifier.review(cib("stonith-watchdog-timeout=10s")).toString();
-
-    assertTrue(problems.contains("'rulemaker cluster watchdog disable'"), problems);
   }
 
   @Test

@@ -254,7 +254,7 @@ public final class FencingCoordinator {
     fencing.tried.add(fencing.fencer);
     fencing.sentMs = self.nowMs();
     fencing.calledMs = self.nowMs();
-fencing.sent = nextRequest(fencing);
+    fencing.sent = nextRequest(fencing);
     FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);

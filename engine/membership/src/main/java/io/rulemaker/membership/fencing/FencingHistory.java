@@ -42,7 +42,9 @@ public final class FencingHistory {
         fencing.request(),
         fencing.origin,
         result,
-        self.nowMs() - fencing.startedMs, fencing.proposed, result.succeeded() ? fencing.hasUsedExtension(self.nowMs()) : result.unanswered());
+        self.nowMs() - fencing.startedMs,
+        fencing.proposed,
+        result.succeeded() ? fencing.hasUsedExtension(self.nowMs()) : result.unanswered());
   }
 
   private void add(
@@ -50,7 +52,8 @@ public final class FencingHistory {
       String origin,
       FencingResult result,
       long tookMs,
-      @Nullable Element proposed, boolean overdue) {
+      @Nullable Element proposed,
+      boolean overdue) {
     Element cib = proposed != null ? proposed : disk.latest().requireCib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     String detail =
@@ -68,7 +71,8 @@ public final class FencingHistory {
             tookMs,
             byDevice ? FencingDigest.of(cib) : null,
             watchdogWaitOf(result),
-            result.fellBack(), overdue));
+            result.fellBack(),
+            overdue));
   }
 
   private static Fencing.@Nullable WatchdogWait watchdogWaitOf(FencingResult result) {

@@ -40,9 +40,9 @@ public final class PendingFencing {
   long sentMs;
 
   /** When that node was first asked, in ms. */
- long calledMs;
+  long calledMs;
 
- @Nullable FencingResult worst;
+  @Nullable FencingResult worst;
   boolean noRetry;
 
   /** Whether the target's service has restarted since the fencing began. */

@@ -9,13 +9,14 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.host.HostCommand;
+import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,10 +34,12 @@ import org.slf4j.LoggerFactory;
 public final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
   private static final long RETRY_INTERVAL_MS = 10_000;
+  private static final long ASSESS_INTERVAL_MS = 60_000;
 
   private final NodeConfig config;
   private final CurrentConfiguration current;
   private final MemberLoop loop;
+  private final AttributePublisher risks;
 
   /** Prepares the device, which is too slow for the member thread. */
   private final NodeTimers background;
@@ -45,6 +48,9 @@ public final class NodeWatchdog {
   private final LinuxWatchdog device;
   private final WatchdogFeeder feeder;
   private long requestedMs = WatchdogFeeder.DISABLED;
+
+  /** The request for which the risks were last published. */
+  private long assessedMs = WatchdogFeeder.DISABLED;
 
   /** Why the configured watchdog could not be prepared; null if there is no such problem. */
   private String failure;
@@ -72,6 +78,7 @@ public final class NodeWatchdog {
     this.config = config;
     this.current = current;
     this.loop = loop;
+    this.risks = new AttributePublisher(config.node(), WatchdogOptions.RISK_ATTRIBUTE, loop);
     this.background = background;
     this.device =
         new LinuxWatchdog(
@@ -103,7 +110,25 @@ public final class NodeWatchdog {
   public void start(NodeTimers timers) {
     loop.later(this::tick);
     timers.every(LossDetection.WATCHDOG_FEED_INTERVAL_MS, this::scheduleTick);
-    background.every(RETRY_INTERVAL_MS, this::reconcile);
+    background.every(RETRY_INTERVAL_MS, this::update);
+    if (!config.role().isExecutor()) {
+      risks.start(background);
+      background.after(0, this::publishRisks);
+      background.every(ASSESS_INTERVAL_MS, this::publishRisks);
+    }
+  }
+
+  /**
+   * The device is armed despite any risk, because the cluster may have no other means of fencing.
+   */
+  private synchronized void publishRisks() {
+    assessedMs = requestedMs;
+    List<String> found =
+        requestedMs == WatchdogFeeder.DISABLED ? List.of() : WatchdogRisks.of(device);
+    String text = String.join(". Also, ", found);
+    if (risks.set(found.isEmpty() ? null : text) && !found.isEmpty()) {
+      LOG.warn("Watchdog fencing is unsafe on this node: {}", text);
+    }
   }
 
   /** Spares the member thread of a node that uses no watchdog. */
@@ -123,7 +148,14 @@ public final class NodeWatchdog {
 
   /** Applies a change of the cluster property in the background. */
   public void onConfigurationChanged() {
-    background.after(0, this::reconcile);
+    background.after(0, this::update);
+  }
+
+  private synchronized void update() {
+    reconcile();
+    if (assessedMs != requestedMs && !config.role().isExecutor()) {
+      publishRisks();
+    }
   }
 
   private synchronized void reconcile() {
@@ -160,14 +192,15 @@ public final class NodeWatchdog {
 
   private void prepare() throws IOException {
     if (needsSoftdog()) {
-      modprobe("modprobe", "softdog");
+      // Some kernels default to a watchdog that cannot be disarmed.
+      modprobe("modprobe", "softdog", "nowayout=0");
     }
     device.check();
   }
 
   /** Returns whether the host has no watchdog, and node.yaml does not name one either. */
   private boolean needsSoftdog() {
-    return config.watchdog() == null && Files.notExists(LinuxWatchdog.DEFAULT_PATH);
+    return config.watchdog() == null && !device.exists();
   }
 
   private static void modprobe(String... command) throws IOException {
@@ -184,15 +217,24 @@ public final class NodeWatchdog {
 
   /** Returns the state of the watchdog, without changing the host. May block for seconds. */
   public synchronized Reply.WatchdogStatus status() {
+    List<String> found = WatchdogRisks.of(device);
+    // Whether systemd or this service gets the device after a reboot would be a race.
+    Optional<String> conflict = WatchdogRisks.systemdConflict(device);
     synchronized (feeder) { // Read all values from the same tick.
       OptionalLong appliedMs = feeder.appliedTimeoutMs();
       if (appliedMs.isPresent()) {
         return new Reply.WatchdogStatus(
-            true, appliedMs.getAsLong(), feeder.confirmedTimeoutMs(), feeder.problem().orElse(""));
+            true,
+            appliedMs.getAsLong(),
+            feeder.confirmedTimeoutMs(),
+            feeder.resetMs(),
+            conflict.or(feeder::problem).orElse(""),
+            found);
       }
     }
-    String problem = Optional.ofNullable(failure).or(this::obstacle).or(feeder::problem).orElse("");
-    return new Reply.WatchdogStatus(false, 0, 0, problem);
+    Optional<String> problem =
+        conflict.or(() -> Optional.ofNullable(failure)).or(this::obstacle).or(feeder::problem);
+    return Reply.WatchdogStatus.disarmed(problem.orElse(""), found);
   }
 
   /** Returns why the device could not be armed, as far as that is known without opening it. */
@@ -221,7 +263,10 @@ public final class NodeWatchdog {
     if (confirmedTimeoutMs != reportedMs) {
       reportedMs = confirmedTimeoutMs;
       if (confirmedTimeoutMs > 0) {
-        LOG.info("The watchdog is armed with a timeout of {} ms", confirmedTimeoutMs);
+        LOG.info(
+            "The watchdog is armed with a timeout of {} ms, and resets the host within {} ms",
+            confirmedTimeoutMs,
+            feeder.resetMs());
       } else if (feeder.appliedTimeoutMs().isEmpty()) {
         LOG.info("The watchdog is disarmed");
       }

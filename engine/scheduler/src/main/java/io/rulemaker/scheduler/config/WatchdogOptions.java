@@ -16,6 +16,9 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
    */
   public static final String PROMISE_ATTRIBUTE = "watchdog-ms";
 
+  /** The private node attribute that holds why watchdog fencing is unsafe on a member. */
+  public static final String RISK_ATTRIBUTE = "rulemaker-watchdog-risk";
+
   /** The property that enables watchdog fencing. */
   public static final String PROPERTY = "stonith-watchdog-timeout";
 

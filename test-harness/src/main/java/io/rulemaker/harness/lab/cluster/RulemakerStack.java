@@ -14,6 +14,7 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabIo;
+import io.rulemaker.harness.lab.PhysicalServers;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
@@ -186,6 +187,9 @@ public final class RulemakerStack implements ClusterStack {
         lab.write(
             host.name(), "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(keys.list()));
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
+        if (watchdogs) {
+          PhysicalServers.imitate(lab, host.name());
+        }
         if (witnessEnabled) {
           lab.script(host.name(), "echo " + WITNESS_WATCHDOG_SECONDS + " > /dev/watchdog.timeout");
         }

@@ -5,6 +5,7 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabIo;
+import io.rulemaker.harness.lab.PhysicalServers;
 import io.rulemaker.harness.lab.cluster.LabWitness;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
@@ -45,6 +46,9 @@ final class GuestCluster implements AutoCloseable {
   void install() throws LabException {
     String first = setup.members().get(0).name();
     stack.install(lab);
+    if (setup == FailoverSetup.WATCHDOG) {
+      PhysicalServers.imitate(lab);
+    }
     lab.write(first, "/shared/journal.py", "644", resource("journal.py"));
     lab.write(first, "/shared/setup.sh", "644", resource("common.sh") + resource(setup + ".sh"));
     for (LabHost host : setup.storageHosts()) {

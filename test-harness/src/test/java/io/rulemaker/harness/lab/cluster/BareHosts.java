@@ -8,6 +8,7 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LabRequirements;
+import io.rulemaker.harness.lab.PhysicalServers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ final class BareHosts {
             .map(directory -> "mount -t tmpfs none " + directory)
             .collect(Collectors.joining("; "));
     try {
+      PhysicalServers.imitate(lab);
       for (LabHost host : plan.hosts()) {
         lab.script(host.name(), "rm -r /usr/local/bin/rulemaker /etc/rulemaker /var/*/rulemaker");
         lab.useSystemd(host.name());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.harness.lab.PhysicalServers;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class WatchdogLabTest {
   }
 
   private void create() throws LabException {
+    PhysicalServers.imitate(lab);
     lab.powerOff("node4");
     lab.script("node1", "rulemaker cluster init demo node1 node2 node3");
     Invitations.join(lab, "node1");
