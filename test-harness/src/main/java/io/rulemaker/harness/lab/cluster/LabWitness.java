@@ -1,6 +1,7 @@
 package io.rulemaker.harness.lab.cluster;
 
 import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabIo;
@@ -70,5 +71,12 @@ public final class LabWitness implements AutoCloseable {
   public void close() throws LabException {
     process.destroyForcibly().onExit().join();
     LabIo.run("remove " + directory, () -> PrivateFiles.delete(directory));
+  }
+
+  /** Enrolls the running cluster of a host, and configures this witness in it. */
+  public void join(Lab lab, String host) throws LabException {
+    String key = lab.run(host, "rulemaker", "cluster", "keys", "list", "--own").strip();
+    LabIo.run("enroll the cluster", () -> enroll(PublicNodeKey.parse(key).orElseThrow()));
+    lab.run(host, "rulemaker", "property", "set", PeerLink.WITNESS + "=" + address());
   }
 }

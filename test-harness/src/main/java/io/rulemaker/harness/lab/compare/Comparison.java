@@ -45,6 +45,7 @@ public final class Comparison {
     List<Benchmark> all = new ArrayList<>(failovers);
     failovers.stream().map(FailoverBenchmark::tolerance).distinct().forEach(all::add);
     Stream.of(RecoveryBenchmark.Fault.values()).forEach(each -> all.addAll(each.benchmarks()));
+    all.addAll(SoftdogBenchmark.ALL);
     ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
     if (patterns.isEmpty()) {
       throw new CommandFailure(

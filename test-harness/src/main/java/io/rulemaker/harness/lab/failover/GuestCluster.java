@@ -1,6 +1,5 @@
 package io.rulemaker.harness.lab.failover;
 
-import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -10,7 +9,6 @@ import io.rulemaker.harness.lab.cluster.LabWitness;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.transport.identity.PublicNodeKey;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,10 +73,8 @@ final class GuestCluster implements AutoCloseable {
    */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);
-    String key = lab.run(host, "rulemaker", "cluster", "keys", "list", "--own").strip();
-    LabIo.run("enroll the cluster", () -> witness.enroll(PublicNodeKey.parse(key).orElseThrow()));
-    String address = PeerLink.WITNESS + "=" + witness.address();
-    lab.run(host, "rulemaker", "property", "set", address, "stonith-watchdog-timeout=10s");
+    witness.join(lab, host);
+    lab.run(host, "rulemaker", "property", "set", "stonith-watchdog-timeout=10s");
     await("the witness has a vote", this::isSettled);
   }
 
