@@ -35,6 +35,8 @@ public sealed interface Event extends Message {
    * @param executors the nodes in the other lists that are executors rather than members
    * @param holders the resource instances that may be active on the joined, lost and left nodes,
    *     according to the exclusion check. Only incident reports use them.
+   * @param silencesMs for how long the lost nodes that were reported to be off have been silent.
+   *     The others have been silent for the loss detection time.
    */
   record MembershipChanged(
       String leader,
@@ -45,7 +47,8 @@ public sealed interface Event extends Message {
       List<Element> histories,
       List<String> awaited,
       List<String> executors,
-      List<Holder> holders)
+      List<Holder> holders,
+      Map<String, Long> silencesMs)
       implements Event {
     public MembershipChanged {
       Require.name(leader, "leader");
@@ -56,6 +59,7 @@ public sealed interface Event extends Message {
       awaited = Require.copyOrEmpty(awaited, "awaited");
       executors = Require.copyOrEmpty(executors, "executors");
       holders = Require.copyOrEmpty(holders, "holders");
+      silencesMs = silencesMs == null ? Map.of() : Require.all(silencesMs, "silencesMs");
     }
 
     /** Describes a change of quorum, both as an event and as the trigger of a decision. */
@@ -71,7 +75,9 @@ public sealed interface Event extends Message {
         List<String> left,
         boolean quorate,
         List<Element> histories) {
-      this(leader, joined, lost, left, quorate, histories, List.of(), List.of(), List.of());
+      this(
+          leader, joined, lost, left, quorate, histories, List.of(), List.of(), List.of(),
+          Map.of());
     }
 
     /** Creates a change in which no joined node has retained its history. */

@@ -152,6 +152,18 @@ class SilentNodesTest {
   }
 
   @Test
+  void followerForgetsAReportThatTheBusDoesNotConfirm() {
+    start("fence_ipmilan", "a");
+    cluster.run(1_000);
+
+    cluster.machine("b").step(new MessageReceived("a", new MemberMessage.PoweredOff("c")));
+    assertEquals(Set.of("a", "b"), Set.copyOf(cluster.machine("b").state().members()));
+    cluster.run(30_000);
+
+    assertEquals(Set.of("a", "b", "c"), Set.copyOf(cluster.machine("b").state().members()));
+  }
+
+  @Test
   void wrongAnswerIsNoProof() {
     start("fence_ipmilan", "c");
     cluster.fencingWorks(false);

@@ -35,6 +35,7 @@ import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,10 @@ public final class TimelineBuilder {
   private final ServiceStates states = new ServiceStates();
   private final ServiceTracker services = new ServiceTracker(states);
   private final Map<String, Long> fencingStartsMs = new LinkedHashMap<>();
+
+  /** The last contact with each absent node that was lost early, because it was off. */
+  private final Map<String, Long> offSinceMs = new HashMap<>();
+
   private long fromMs = -1;
   private long toMs;
   private long term = -1;
@@ -274,11 +279,13 @@ public final class TimelineBuilder {
 
   private void membershipChanged(long atMs, Event.MembershipChanged change) {
     long contactMs = lastContactMs(atMs);
+    change.joined().forEach(offSinceMs::remove);
+    change.silencesMs().forEach((node, ms) -> offSinceMs.put(node, atMs - ms));
     change.executors().forEach(services::addExecutor);
     change.awaited().forEach(services::awaited);
     for (String node : change.lost()) {
       addEvent(atMs, Kind.FAILURE, Code.NODE_LOST, node, node + " was lost");
-      services.absent(node, Cause.LOST, contactMs, atMs);
+      services.absent(node, Cause.LOST, offSinceMs.getOrDefault(node, contactMs), atMs);
       transitionAtLoss = transition;
     }
     for (String node : change.joined()) {
@@ -315,7 +322,7 @@ public final class TimelineBuilder {
       addEvent(atMs, Kind.FAILURE, code, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
-      services.absent(node, Cause.FENCED, lastContactMs(atMs), atMs);
+      services.absent(node, Cause.FENCED, offSinceMs.getOrDefault(node, lastContactMs(atMs)), atMs);
       services.detectOutages(atMs);
     }
   }

@@ -3,6 +3,7 @@ package io.rulemaker.analysis.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident.Interruption;
 import java.util.List;
@@ -23,6 +24,27 @@ class NodeOutageTest extends TimelineScript {
         "s1 was lost: ONGOING: web in an unknown state since 11:07:40.0Z",
         incidents().get(0).account());
     assertEquals(List.of(), outages());
+  }
+
+  @Test
+  void outageOfANodeThatWasOffBeginsAtItsLastContact() {
+    webRunsOn("s1");
+    List<String> none = List.of();
+    builder.take(
+        BEGIN_MS + 60_000,
+        new Event.MembershipChanged(
+            "s2",
+            none,
+            List.of("s1"),
+            none,
+            true,
+            List.of(),
+            none,
+            none,
+            List.of(),
+            Map.of("s1", 200L)));
+
+    assertEquals(BEGIN_MS + 59_800, unknown().get(0).confirmedMs());
   }
 
   @Test

@@ -206,7 +206,16 @@ abstract class TimelineScript {
     builder.take(
         BEGIN_MS + atMs,
         new Event.MembershipChanged(
-            "s2", joined, lost, left, true, histories, List.of(), executors, List.of(holders)));
+            "s2",
+            joined,
+            lost,
+            left,
+            true,
+            histories,
+            List.of(),
+            executors,
+            List.of(holders),
+            Map.of()));
   }
 
   /** Returns a time as it appears in an operation history. */

@@ -1,7 +1,10 @@
 package io.rulemaker.membership.core;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** When this member last heard from each node. All times are monotonic, in ms. */
@@ -9,6 +12,7 @@ public final class Contacts {
   private final LocalNode self;
   private final MemberView view;
   private final Map<String, Long> heardMs = new HashMap<>();
+  private final Set<String> off = new HashSet<>();
 
   /** When this member last led. Before this instance started, anything may have happened. */
   private long ledMs = Long.MIN_VALUE;
@@ -25,6 +29,23 @@ public final class Contacts {
 
   public void recordMessage(String sender) {
     heardMs.put(sender, self.nowMs());
+    off.remove(sender);
+  }
+
+  /** Records that a node is lost early, because its fence device reports that it is off. */
+  public void recordOff(String node) {
+    off.add(node);
+  }
+
+  /** Returns for how long those of some nodes that were lost early have been silent. */
+  public Map<String, Long> earlyLossesMs(List<String> nodes) {
+    Map<String, Long> silences = new TreeMap<>();
+    for (String node : nodes) {
+      if (off.contains(node) && self.nowMs() - heardMs(node) < self.lossDetectionMs()) {
+        silences.put(node, self.nowMs() - heardMs(node));
+      }
+    }
+    return silences;
   }
 
   /** Returns the time of a node's last message, or else that of the start of this instance. */

@@ -14,10 +14,9 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.voter.MemberState.Follower;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,8 @@ final class SilentNodes {
   private final Consumer<ClusterView> views;
   private final PowerQueries queries = new PowerQueries();
 
-  /** The nodes in the view of the bus that are reported to be off. */
-  private final Set<String> off = new HashSet<>();
+  /** The nodes in the view of the bus that were reported to be off, and when; in ms. */
+  private final Map<String, Long> off = new HashMap<>();
 
   private ClusterView connected = new ClusterView(0, List.of());
 
@@ -61,14 +60,14 @@ final class SilentNodes {
 
   void handleView(ClusterView next) {
     connected = next;
-    off.retainAll(next.members());
-    List<String> on = next.members().stream().filter(node -> !off.contains(node)).toList();
+    off.keySet().retainAll(next.members());
+    List<String> on = next.members().stream().filter(node -> !off.containsKey(node)).toList();
     views.accept(new ClusterView(next.number(), on, next.brokered(), next.cutOff()));
   }
 
   /** Returns a node to the view, because it is evidently on. */
   void handleMessage(String sender) {
-    if (off.remove(sender)) {
+    if (off.remove(sender) != null) {
       handleView(connected);
     }
   }
@@ -95,6 +94,10 @@ final class SilentNodes {
     // After a stall of this member, the messages that have arrived must be processed first.
     boolean stalled = dueMs == null || self.nowMs() - dueMs > heartbeatMs();
     dueMs = null;
+    // The bus would have lost such a node by now, and followers never hear from each other.
+    if (off.values().removeIf(ms -> self.nowMs() - ms > 2 * self.responseTimeoutMs())) {
+      handleView(connected);
+    }
     if (stalled || view.isIsolated() || !disk.detectsPowerOff()) {
       return;
     }
@@ -167,7 +170,8 @@ final class SilentNodes {
   }
 
   private void exclude(String node) {
-    off.add(node);
+    off.put(node, self.nowMs());
+    contacts.recordOff(node);
     handleView(connected);
   }
 }

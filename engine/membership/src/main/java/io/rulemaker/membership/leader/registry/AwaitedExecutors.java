@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader.registry;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.core.Contacts;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -28,6 +29,7 @@ public final class AwaitedExecutors {
 
   private final LocalNode self;
   private final MemberView view;
+  private final Contacts contacts;
   private final Term term;
   private final LeaderController control;
   private final ExclusionGuard guard;
@@ -46,6 +48,7 @@ public final class AwaitedExecutors {
       Takeover start) {
     this.self = member.self();
     this.view = member.view();
+    this.contacts = member.contacts();
     this.term = term;
     this.control = control;
     this.guard = guard;
@@ -79,7 +82,8 @@ public final class AwaitedExecutors {
                 node ->
                     change.joined().contains(node) || awaited.contains(node) || !wasMember(node))
             .toList(),
-        nodes.stream().flatMap(node -> guard.holdersOn(node).stream()).toList());
+        nodes.stream().flatMap(node -> guard.holdersOn(node).stream()).toList(),
+        contacts.earlyLossesMs(lost));
   }
 
   /**
