@@ -100,13 +100,18 @@ public final class DeviceFencer {
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
+    // The target's watchdog runs down while the devices are being tried.
+    CompletableFuture<Void> reset = new CompletableFuture<>();
+    if (request.watchdogMs() > 0) {
+      timers.after(request.watchdogMs(), () -> reset.complete(null));
+    }
     return race.whenDue(
         configured,
         request,
         rejoined,
         () ->
             tryUntilSuccess(configured, List.of(), request)
-                .thenCompose(result -> fallBackToWatchdog(request, result, rejoined)));
+                .thenCompose(result -> fallBackToWatchdog(request, result, reset, rejoined)));
   }
 
   /**
@@ -248,21 +253,24 @@ public final class DeviceFencer {
    * to reset it, reports success after the watchdog timeout (L-32).
    */
   private CompletableFuture<FencingResult> fallBackToWatchdog(
-      FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {
+      FencingRequest request,
+      FencingResult result,
+      CompletionStage<?> reset,
+      CompletionStage<?> rejoined) {
     if (result.succeeded() || request.watchdogMs() == 0) {
       return completedFuture(result);
     }
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
-    timers.after(
-        request.watchdogMs(),
-        () ->
-            answer.complete(
-                new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
+
     String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
         () ->
             answer.complete(
                 new FencingResult(Outcome.CANCELED, reason, FencingResult.WATCHDOG).after(result)));
+    reset.thenRun(
+        () ->
+            answer.complete(
+                new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
     return answer;
   }
 }

@@ -73,6 +73,25 @@ class LastContactTest {
   }
 
   @Test
+  void failingDeviceDoesNotDelayTheWait() {
+    String cib =
+        ScriptedCluster.cib(true, "c")
+            .replace(
+                "</cluster_property_set>",
+                "<nvpair id='w' name='stonith-watchdog-timeout' value='-1'/><nvpair id='d' name='loss-detection' value='7s'/></cluster_property_set>");
+    cluster = new ScriptedCluster(cib, "a", "b", "c");
+    cluster.startAll();
+    cluster.run(20_000);
+    cluster.fencingWorks(false);
+    cluster.fencingMs = 4_000;
+    cluster.machine("c").powerOff();
+
+    long ms = failoverMs("c");
+
+    assertTrue(ms <= RESET_MS + 200, ms + " ms");
+  }
+
+  @Test
   void configuredMinimumCountsFromTheStartOfTheFencing() {
     cluster = WatchdogClusters.three("c");
     cluster.startAll();

@@ -84,6 +84,19 @@ class SilentNodesTest {
     assertTrue(ms < FAST_MS, ms + " ms");
   }
 
+  @ParameterizedTest
+  @CsvSource({"a, e, 3500", "a, b, 5000"})
+  void leaderAndFollowerThatAreOffTogetherAreFencedEarly(String leader, String other, long maxMs) {
+    start(new ScriptedCluster(cib("fence_ipmilan", leader), "a", "b", "c", "d", "e"));
+    cluster.machine(leader).powerOff();
+    cluster.machine(other).powerOff();
+    long beginMs = cluster.nowMs();
+
+    cluster.until(() -> !cluster.nodesOf("db").isEmpty());
+
+    assertTrue(cluster.nowMs() - beginMs < maxMs, cluster.nowMs() - beginMs + " ms");
+  }
+
   @Test
   void executorThatIsOffIsFencedEarlyAndAHealthyOneIsNotQueried() {
     start("fence_aws", "a");
@@ -109,15 +122,15 @@ class SilentNodesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"fence_virsh, true", "fence_ipmilan, false"})
-  void optionOverridesTheDefaultOfTheAgent(String agent, boolean enabled) {
+  @CsvSource({"fence_virsh, true", "fence_ipmilan, false", "fence_ipmilan, typo"})
+  void validOptionOverridesTheDefaultOfTheAgent(String agent, String value) {
     String parameters =
         "\"><instance_attributes id='p'><nvpair id='q' name='pcmk_off_detection' value='%s'/></instance_attributes></primitive>";
-    String cib = cib(agent, "c").replace(agent + "\"/>", agent + parameters.formatted(enabled));
+    String cib = cib(agent, "c").replace(agent + "\"/>", agent + parameters.formatted(value));
     start(new ScriptedCluster(cib, "a", "b", "c"));
     cluster.machine("c").powerOff();
 
-    assertEquals(enabled, failoverMs("c") < FAST_MS);
+    assertEquals(!value.equals("false"), failoverMs("c") < FAST_MS);
   }
 
   @ParameterizedTest

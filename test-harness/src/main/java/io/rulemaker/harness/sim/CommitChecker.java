@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.ConfigurationVersion;
@@ -138,7 +139,7 @@ final class CommitChecker implements Watcher {
     List<Set<String>> sets = voters.voterSets(cib);
     if (previous != null && previous.writtenIn() > 0 && writer.leads()) {
       membership.checkChange(writer, previous.cib(), cib);
-      checkJointConsensus(previous, sets);
+      checkJointConsensus(previous, cib);
     }
     List<SimulatedService> rivals =
         voters.isTwoNode(cib)
@@ -155,9 +156,17 @@ final class CommitChecker implements Watcher {
   }
 
   /** Checks that the old voters are dropped only after a quorum of them has stored the new ones. */
-  private void checkJointConsensus(MemberDocument previous, List<Set<String>> after) {
+  private void checkJointConsensus(MemberDocument previous, Element next) {
+    List<Set<String>> after = voters.voterSets(next);
     List<Set<String>> before = voters.voterSets(previous.cib());
-    boolean completes = before.size() == 2 && after.equals(before.subList(0, 1));
+    // If only the settings change, only they distinguish the completion from a revert.
+    boolean completes =
+        before.size() == 2
+            && after.equals(before.subList(0, 1))
+            && (!before.get(0).equals(before.get(1))
+                || Voters.of(next, Set.of())
+                    .options()
+                    .equals(Voters.of(previous.cib(), Set.of()).options()));
     if (Collections.disjoint(before, after)
         || (completes
             && versions.values().stream()

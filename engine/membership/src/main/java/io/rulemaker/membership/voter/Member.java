@@ -231,6 +231,7 @@ public final class Member implements Participant {
     Follower before = state.follower();
     member.contacts().recordRole(state.leadership() != null);
     try {
+      silence.arm();
       role.beginStep();
       handleInput(input);
       invariants.check();

@@ -12,7 +12,6 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.Leadership;
-import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import java.util.HashMap;
 import java.util.List;
@@ -24,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes a silent node from the view as soon as its fence device reports that it is off, instead
  * of after the loss detection time. It is then fenced like any lost node, so a wrong answer is not
- * unsafe. The leader asks about its followers, and the senior followers ask about the leader.
+ * unsafe. A leader or candidate asks about the other nodes, and the followers ask about the leader,
+ * one lease apart.
  */
 final class SilentNodes {
-  /** How many followers ask about their leader, one lease apart. */
-  private static final int ASKING_FOLLOWERS = 2;
 
   private final LocalNode self;
   private final Outbox out;
@@ -43,6 +41,9 @@ final class SilentNodes {
   private final Map<String, Long> off = new HashMap<>();
 
   private ClusterView connected = new ClusterView(0, List.of());
+
+  /** When this member last neither led nor campaigned, and so expected no answers; in ms. */
+  private long passiveMs;
 
   /** When the timer expires, in ms; null if it is not set. */
   private @Nullable Long dueMs;
@@ -72,13 +73,23 @@ final class SilentNodes {
     }
   }
 
-  /** Sets the timer if there is a node to watch. Call at the end of every step. */
+  /** Sets the timer if there is a node to watch. Call at the beginning and end of every step. */
   void arm() {
-    if (dueMs == null
-        && (state.leadership() != null || state.follower() != null)
-        && disk.detectsPowerOff()) {
+    if (!isActive()) {
+      passiveMs = self.nowMs();
+    }
+    if (dueMs == null && (isActive() || state.follower() != null) && disk.detectsPowerOff()) {
       setTimer(self.nowMs() + heartbeatMs());
     }
+  }
+
+  private boolean isActive() {
+    return state.leadership() != null || state.election() != null;
+  }
+
+  /** Followers do not hear from each other, so their silence begins with an election. */
+  private long silentSinceMs(String node) {
+    return Math.max(contacts.heardMs(node), isActive() ? passiveMs : Long.MIN_VALUE);
   }
 
   private long heartbeatMs() {
@@ -103,7 +114,7 @@ final class SilentNodes {
     }
     long nextMs = self.nowMs() + self.leaseMs() - heartbeatMs();
     for (Map.Entry<String, Long> watched : toleratedSilencesMs().entrySet()) {
-      long silentAtMs = contacts.heardMs(watched.getKey()) + watched.getValue();
+      long silentAtMs = silentSinceMs(watched.getKey()) + watched.getValue();
       if (silentAtMs <= self.nowMs()) {
         query(watched.getKey());
       } else {
@@ -118,18 +129,23 @@ final class SilentNodes {
     Map<String, Long> watched = new TreeMap<>();
     Leadership leadership = state.leadership();
     Follower follower = state.follower();
+    if (isActive()) {
+      view.others().forEach(node -> watched.put(node, self.leaseMs()));
+    }
     if (leadership != null) {
-      Followers followers = leadership.term().followers();
-      followers.others().forEach(node -> watched.put(node, self.leaseMs()));
       // An executor gets only one heartbeat in each lease.
-      followers.executors().forEach(node -> watched.put(node, self.leaseMs() + heartbeatMs()));
+      leadership
+          .term()
+          .followers()
+          .executors()
+          .forEach(node -> watched.put(node, self.leaseMs() + heartbeatMs()));
     } else if (follower != null) {
       int rank =
           view.members().stream()
               .filter(node -> !node.equals(follower.leader()))
               .toList()
               .indexOf(self.name());
-      if (rank >= 0 && rank < ASKING_FOLLOWERS) {
+      if (rank >= 0) {
         watched.put(follower.leader(), (rank + 1) * self.leaseMs());
       }
     }
@@ -138,7 +154,7 @@ final class SilentNodes {
 
   /** A query ends before the bus detects the loss, so it does not overlap that node's fencing. */
   private void query(String node) {
-    long heardMs = contacts.heardMs(node);
+    long heardMs = silentSinceMs(node);
     long timeoutMs = heardMs + self.lossDetectionMs() - self.nowMs();
     if (timeoutMs > heartbeatMs()
         && self.options(disk.cib()).options().fencingEnabled

@@ -29,7 +29,7 @@ public final class PowerOffDetection {
 
   /** Returns whether a device is asked, given the value of {@link #PARAMETER}. */
   public static boolean isEnabled(String agent, Optional<String> value) {
-    return value.map(Booleans::isTrue).orElse(RELIABLE_AGENTS.contains(agent));
+    return value.flatMap(Booleans::parse).orElse(RELIABLE_AGENTS.contains(agent));
   }
 
   /** Returns whether a CIB may have such a device. Rules and constraints are not evaluated. */
