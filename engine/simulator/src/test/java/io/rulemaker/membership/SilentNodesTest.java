@@ -176,6 +176,27 @@ class SilentNodesTest {
     assertEquals(Set.of("a", "b", "c"), Set.copyOf(cluster.machine("b").state().members()));
   }
 
+  /** Each would otherwise regain quorum through the other, just before its device acts. */
+  @Test
+  void membersThatFenceThemselvesWithASlowDeviceDoNotTakeTurns() {
+    String cib =
+        cib("fence_ipmilan", "a")
+            .replace(
+                "<nvpair id='d'",
+                "<nvpair id='q' name='no-quorum-policy' value='suicide'/><nvpair id='d'");
+    start(new ScriptedCluster(cib, "a", "b"));
+    cluster.fencingMs = 27_000;
+    cluster.machine("b").powerOff();
+
+    for (int i = 0; i < 30; i++) {
+      cluster.run(10_000);
+      cluster.machines.values().stream().filter(it -> !it.up()).forEach(it -> it.start());
+    }
+
+    assertEquals(List.of("a"), cluster.fenced.stream().map(it -> it.request().target()).toList());
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
   @Test
   void wrongAnswerIsNoProof() {
     start("fence_ipmilan", "c");

@@ -39,6 +39,15 @@ public record ClusterShape(
           /* watchdogs= */ false,
           /* powerQueries= */ false);
 
+  static final ClusterShape WITH_WATCHDOGS =
+      new ClusterShape(
+          /* witness= */ false,
+          /* executors= */ false,
+          null,
+          null,
+          /* watchdogs= */ true,
+          /* powerQueries= */ true);
+
   static final ClusterShape WITHOUT_POWER_QUERIES =
       new ClusterShape(
           /* witness= */ false,

@@ -87,6 +87,8 @@ class SimulationRunTest {
         LongStream.of(2194005, 2197930, 2198239, 2198264),
         seed -> SimulationRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
     assertMatchesList(
+        LongStream.of(2210754), seed -> SimulationRun.run(seed, ClusterShape.WITH_WATCHDOGS, null));
+    assertMatchesList(
         LongStream.of(2196244, 2199445, 2207517),
         seed -> LivenessRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
   }

@@ -38,6 +38,7 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.OptionsReader;
+import io.rulemaker.scheduler.fence.FencingDigest;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.List;
 import java.util.Optional;
@@ -336,8 +337,28 @@ public final class Member implements Participant {
     if (!sender.equals(self.name()) && terms.accepts(sender, message, limit)) {
       member.contacts().recordMessage(sender);
       silence.handleMessage(sender);
-      messages.handle(sender, message);
+      if (!(formsQuorum(message) && isAboutToBeFenced())) {
+        messages.handle(sender, message);
+      }
     }
+  }
+
+  private static boolean formsQuorum(Message message) {
+    return message instanceof MemberMessage.VoteRequest
+        || message instanceof MemberMessage.VoteResponse
+        || message instanceof MemberMessage.FetchResponse;
+  }
+
+  /**
+   * Returns whether this member has called a device to fence itself for lack of quorum. A quorum
+   * that depended on it would be lost at once, and its other members would fence themselves in
+   * turn.
+   */
+  private boolean isAboutToBeFenced() {
+    return member.localActions().fenceCalls().stream().anyMatch(call -> call.fences(self.name()))
+        && !state.isQuorate()
+        && FencingDigest.hasDevices(member.disk().cib())
+        && self.options(member.disk().cib()).selfFencesWithoutQuorum();
   }
 
   private void handleWitnessResponse(WitnessVoteResponse response) {
