@@ -78,8 +78,12 @@ record CapacityOrderings(GraphEditor graph, Cluster cluster, Deadlock deadlock) 
   private boolean freesCapacityUnordered(GraphAction action) {
     return action.is(Task.STOP)
         && deadlock.executable().contains(action.id())
-        && (resourceOf(action).seen.removed()
-            || (consumes(action) && cluster.actions.get(action.id() - 1).migratable()));
+        && (resourceOf(action).seen.removed() || (consumes(action) && endsMigration(action)));
+  }
+
+  private boolean endsMigration(GraphAction stop) {
+    return cluster.actions.get(stop.id() - 1).migratable()
+        || resourceOf(stop).seen.danglingSources.contains(cluster.nodes.named(stop.node()));
   }
 
   private boolean consumes(GraphAction action) {

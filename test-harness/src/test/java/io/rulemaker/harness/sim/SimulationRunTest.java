@@ -100,7 +100,7 @@ class SimulationRunTest {
     assertMatchesList(
         LongStream.of(
             2201137, 2205152, 2205609, 2205791, 2205799, 2206005, 2206289, 2208215, 2208442,
-            2208850),
+            2208850, 2211516, 2211591, 2211703),
         seed -> PlanRun.run(seed, null));
   }
 
