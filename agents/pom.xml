@@ -15,6 +15,10 @@
       <artifactId>rulemaker-controller</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

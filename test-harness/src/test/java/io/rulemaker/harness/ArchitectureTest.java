@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +53,12 @@ class ArchitectureTest {
   /** The modules that are deterministic: no clocks, randomness, threads, sockets or processes. */
   private static final String[] DETERMINISTIC =
       Stream.of("rules", "cib", "scheduler", "controller", "membership", "analysis")
+          .map(module -> "io.rulemaker." + module + "..")
+          .toArray(String[]::new);
+
+  /** The packages that run in the node service and have threads. */
+  private static final String[] SERVICE =
+      Stream.of("agents", "transport", "node")
           .map(module -> "io.rulemaker." + module + "..")
           .toArray(String[]::new);
 
@@ -224,6 +231,30 @@ class ArchitectureTest {
           one.getPackage().isAnnotatedWith("org.jspecify.annotations.NullMarked"),
           one.getPackageName());
     }
+  }
+
+  @Test
+  void serviceUsesOnlyPoolsThatSurviveAShortageOfThreads() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(SERVICE)
+        .should()
+        .callCodeUnitWhere(
+            DescribedPredicate.describe("needs a new thread", ArchitectureTest::needsNewThread))
+        .because("FixedPool, ElasticPool and DaemonThread neither lose a task nor hide its failure")
+        .check(product);
+  }
+
+  private static boolean needsNewThread(JavaCall<?> call) {
+    String member = call.getTargetOwner().getName() + "." + call.getName();
+    boolean hasExecutor =
+        call.getTarget().getRawParameterTypes().stream()
+            .anyMatch(type -> type.isEquivalentTo(Executor.class));
+    return member.matches(
+            "java.util.concurrent.(Executors.new\\w+|ScheduledThreadPoolExecutor.<init>)"
+                + "|java.lang.Thread.<init>")
+        || (member.matches("java.util.concurrent.CompletableFuture.(\\w+Async|delayedExecutor)")
+            && !hasExecutor);
   }
 
   @Test

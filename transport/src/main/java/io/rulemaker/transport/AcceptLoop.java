@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.common.ThreadShortageException;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -36,7 +37,7 @@ public final class AcceptLoop {
   public static void run(ServerSocket server, Acceptor acceptor, Consumer<Socket> handler) {
     while (!server.isClosed()) {
       try {
-        handler.accept(acceptor.accept());
+        handle(acceptor.accept(), handler);
       } catch (IOException e) {
         if (!server.isClosed()) {
           LOG.warn(
@@ -46,6 +47,15 @@ public final class AcceptLoop {
           LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_DELAY_MS));
         }
       }
+    }
+  }
+
+  private static void handle(Socket socket, Consumer<Socket> handler) throws IOException {
+    try {
+      handler.accept(socket);
+    } catch (ThreadShortageException e) {
+      socket.close();
+      throw new IOException(e.getMessage(), e);
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
+import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
@@ -9,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.StartupSummaryLevel;
@@ -27,10 +28,7 @@ public final class CamelClusterLink implements ClusterLink {
   private final String node;
   private final MemberChannel channel;
   private final ScheduledExecutorService timer =
-      new ScheduledThreadPoolExecutor(
-          1,
-          task -> new DaemonThread(task, "executor-throttle"),
-          new ThreadPoolExecutor.DiscardPolicy());
+      new FixedPool(1, "executor-throttle").discardingAfterShutdown();
   private ProducerTemplate producer;
   private volatile LinkRoutes routes;
   private volatile boolean closed;
@@ -153,6 +151,6 @@ public final class CamelClusterLink implements ClusterLink {
     routes.closeInbound();
     context.getRoute(LinkRoutes.INBOUND_ROUTE_ID).getConsumer().stop();
     // Camel waits for the poll of each queue in turn, which need not delay the exit of the service.
-    DaemonThread.begin(context::stop, "link-closing");
+    ElasticPool.shared().execute(context::stop);
   }
 }

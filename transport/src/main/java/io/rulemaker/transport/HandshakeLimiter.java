@@ -1,13 +1,12 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.FixedPool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -25,7 +24,7 @@ public final class HandshakeLimiter {
   private static final int MAX_FROM_UNKNOWN_HOSTS = 64;
   private static final int MAX_PER_HOST = 16;
 
-  private static final ScheduledThreadPoolExecutor TIMER = timer();
+  private static final FixedPool TIMER = new FixedPool(1, "handshake-limit");
 
   private volatile Set<InetAddress> expected;
   private final long timeoutMs;
@@ -39,13 +38,6 @@ public final class HandshakeLimiter {
 
   public void setExpectedHosts(Set<InetAddress> hosts) {
     expected = Set.copyOf(hosts);
-  }
-
-  private static ScheduledThreadPoolExecutor timer() {
-    ScheduledThreadPoolExecutor timer =
-        new ScheduledThreadPoolExecutor(1, task -> new DaemonThread(task, "handshake-limit"));
-    timer.setRemoveOnCancelPolicy(true);
-    return timer;
   }
 
   /** Runs an action on the shared timer thread after a timeout. The action must not block. */

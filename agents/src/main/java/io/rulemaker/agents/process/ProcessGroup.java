@@ -51,16 +51,30 @@ record ProcessGroup(long id) {
     return members;
   }
 
+  /** Returns whether a process is known to be gone. A shortage of descriptors proves nothing. */
+  static boolean hasExited(long pid) {
+    Path process = PROC.resolve(Long.toString(pid));
+    try {
+      return fields(process)[0].equals("Z");
+    } catch (IOException e) {
+      return Files.notExists(process);
+    }
+  }
+
+  private static String[] fields(Path process) throws IOException {
+    String stat = Files.readString(process.resolve("stat"));
+    return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+  }
+
   /**
    * Returns the fields of {@code /proc/PID/stat} that follow the process name: state, parent,
    * process group and so on. The name is skipped because it may contain spaces and parentheses.
    *
-   * @return null if the process has exited
+   * @return null if the process has exited, or its status cannot be read
    */
   static String[] status(Path process) {
     try {
-      String stat = Files.readString(process.resolve("stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+      String[] fields = fields(process);
       return fields[0].equals("Z") ? null : fields;
     } catch (IOException e) {
       return null;

@@ -2,6 +2,9 @@ package io.rulemaker.agents.process;
 
 import io.rulemaker.agents.process.ProcessOutcome.Ending;
 import io.rulemaker.agents.process.RunningAgents.Obstacle;
+import io.rulemaker.common.process.ChildProcesses;
+import io.rulemaker.common.thread.ElasticPool;
+import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.controller.port.TaskTimer;
 import java.io.File;
 import java.io.IOException;
@@ -11,11 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +29,11 @@ public final class ProcessRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
 
   private static final long POLL_INTERVAL_MS = 20;
+
+  private static final long SHORTAGE_RETRY_MS = 250;
+
+  /** The smallest capacity of a pipe. */
+  private static final int PIPE_BYTES = 4_096;
 
   /** How long a result waits for a process to exit after SIGKILL. */
   private static final long EXIT_WAIT_MS = 1_000;
@@ -44,7 +49,12 @@ public final class ProcessRunner implements AutoCloseable {
   private static final String EXEC_FAILURE_MESSAGE = "setsid: failed to execute ";
 
   private final long killGraceMs;
-  private final ScheduledThreadPoolExecutor worker;
+  private final FixedPool worker;
+
+  /** Runs what may block: the callers' callbacks, and input that does not fit into a pipe. */
+  private final ElasticPool callbacks =
+      new ElasticPool(1, "process-result").discardingAfterShutdown();
+
   private final RunningAgents agents;
   private final List<String> wrapper;
 
@@ -76,26 +86,27 @@ public final class ProcessRunner implements AutoCloseable {
     this.wrapper = List.copyOf(wrapper);
     this.agents = agents;
     this.killGraceMs = killGraceMs;
-    this.worker = new ScheduledThreadPoolExecutor(threads, daemonThreads());
     // A thread that a caller started would pass the nice value of that caller on to the agents.
-    worker.prestartAllCoreThreads();
+    this.worker = new FixedPool(threads, "process").discardingAfterShutdown();
   }
 
-  private static ThreadFactory daemonThreads() {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, "process-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
-  }
-
-  /** Runs a child process; {@code whenDone} receives the outcome once, on another thread. */
+  /**
+   * Runs a child process. While the host is out of processes, descriptors or memory, the start is
+   * repeated until the timeout.
+   *
+   * @param whenDone receives the outcome once, on a thread that it may block
+   */
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-    worker.execute(() -> start(spec, 0, whenDone));
+    worker.execute(
+        () -> start(spec, 0, outcome -> callbacks.execute(() -> whenDone.accept(outcome))));
   }
 
-  /** Starts a process that has used {@code waitedMs} of its timeout waiting for a killed one. */
+  /** Runs a task after a delay, on a thread that it may block. */
+  public void runLater(long delayMs, Runnable task) {
+    after(delayMs, () -> callbacks.execute(task));
+  }
+
+  /** Starts a process that has used {@code waitedMs} of its timeout waiting for its turn. */
   private void start(ProcessSpec spec, long waitedMs, Consumer<ProcessOutcome> whenDone) {
     if (waitedMs > 0 && waitedMs >= spec.timeoutMs()) {
       whenDone.accept(
@@ -117,12 +128,19 @@ public final class ProcessRunner implements AutoCloseable {
     if (spec.input().isEmpty()) {
       builder.redirectInput(new File("/dev/null"));
     }
-    builder.environment().clear();
-    builder.environment().putAll(spec.environment());
     Process process;
     try {
-      process = builder.start();
-    } catch (IOException e) {
+      builder.environment().clear();
+      builder.environment().putAll(spec.environment());
+      process = ChildProcesses.start(builder);
+    } catch (ChildProcesses.ShortageException e) {
+      if (waitedMs + SHORTAGE_RETRY_MS < spec.timeoutMs()) {
+        after(SHORTAGE_RETRY_MS, () -> start(spec, waitedMs + SHORTAGE_RETRY_MS, whenDone));
+      } else {
+        whenDone.accept(ProcessOutcome.notStarted(e.getMessage()));
+      }
+      return;
+    } catch (IOException | IllegalArgumentException e) {
       whenDone.accept(ProcessOutcome.notStarted(e.getMessage()));
       return;
     }
@@ -139,6 +157,7 @@ public final class ProcessRunner implements AutoCloseable {
   @Override
   public void close() {
     worker.shutdownNow();
+    callbacks.shutdown();
   }
 
   /** A running child process. */
@@ -163,15 +182,21 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     void begin(long timeoutMs) {
-      pollOutputAfter(MAX_OUTPUT_POLL_MICROS);
       deadline = new Deadline(ProcessRunner.this::after, timeoutMs, this::timeOut);
+      pollOutputAfter(MAX_OUTPUT_POLL_MICROS);
+      // This needs a new thread, so it only shortens the wait for the poll that notices the exit.
       process.onExit().thenRunAsync(this::finish, worker);
-      writeInput();
+      byte[] input = spec.input().getBytes(StandardCharsets.UTF_8);
+      if (input.length <= PIPE_BYTES) {
+        writeInput(input);
+      } else {
+        callbacks.execute(() -> writeInput(input));
+      }
     }
 
-    private void writeInput() {
+    private void writeInput(byte[] input) {
       try (OutputStream in = process.getOutputStream()) {
-        in.write(spec.input().getBytes(StandardCharsets.UTF_8));
+        in.write(input);
       } catch (IOException e) {
         LOG.debug("Command {} did not read its standard input: {}", spec.command(), e.getMessage());
       }
@@ -181,7 +206,9 @@ public final class ProcessRunner implements AutoCloseable {
     private void pollOutputAfter(long delayMicros) {
       Runnable poll =
           () -> {
-            if (process.isAlive() && !finished.get()) {
+            if (!process.isAlive()) {
+              finish();
+            } else if (!finished.get()) {
               pollOutputAfter(
                   readOutput()
                       ? MIN_OUTPUT_POLL_MICROS

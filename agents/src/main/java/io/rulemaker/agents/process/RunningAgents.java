@@ -88,7 +88,7 @@ public final class RunningAgents {
   Obstacle obstacle(ProcessSpec spec) {
     Obstacle obstacle = Obstacle.NONE;
     for (Orphan orphan : orphans) {
-      if (!orphan.startTime().equals(startTime(orphan.pid()))) {
+      if (hasExited(orphan)) {
         orphans.remove(orphan);
         killed.remove(orphan);
         remove(orphan.pid());
@@ -103,6 +103,13 @@ public final class RunningAgents {
       }
     }
     return obstacle;
+  }
+
+  private static boolean hasExited(Orphan orphan) {
+    String startTime = startTime(orphan.pid());
+    return startTime == null
+        ? ProcessGroup.hasExited(orphan.pid())
+        : !startTime.equals(orphan.startTime());
   }
 
   /**

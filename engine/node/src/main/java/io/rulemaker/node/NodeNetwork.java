@@ -46,7 +46,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   final NearMissRecorder nearMisses;
 
   /** Accesses the key files, so that a slow disk cannot delay the election and watchdog timers. */
-  final NodeTimers keyTimers = new NodeTimers(1);
+  final NodeTimers keyTimers = new NodeTimers(1, "key-timer");
 
   private final MemberLoop loop;
   private final CurrentConfiguration current;

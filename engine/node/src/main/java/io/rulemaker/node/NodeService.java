@@ -5,6 +5,8 @@ import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.thread.ElasticPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.ClusterView;
@@ -37,7 +39,6 @@ import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.execution.AlertRunner;
 import io.rulemaker.node.execution.LocalWorker;
 import io.rulemaker.node.execution.StartedFiles;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.node.https.HttpsService;
 import io.rulemaker.node.https.HttpsSwitch;
 import io.rulemaker.node.integration.Integrations;
@@ -94,16 +95,16 @@ public final class NodeService {
   private final String instance;
 
   /** Runs short tasks that do not access the data directory. */
-  private final NodeTimers timers = new NodeTimers(2);
+  private final NodeTimers timers = new NodeTimers(2, "timer");
 
   /** Drives the member, its heartbeats and the watchdog feed, and must run nothing else. */
-  private final NodeTimers memberTimers = new NodeTimers(1);
+  private final NodeTimers memberTimers = new NodeTimers(1, "member-timer");
 
   /** Runs the tasks that access the data directory or node.yaml, in order. */
-  private final NodeTimers fileTimers = new NodeTimers(1);
+  private final NodeTimers fileTimers = new NodeTimers(1, "file-timer");
 
   /** Starts resource agents and alert agents, which reads their files and secrets. */
-  private final NodeTimers launcher = new NodeTimers(1);
+  private final NodeTimers launcher = new NodeTimers(1, "launcher");
 
   private final ServiceManager manager = new ServiceManager(System.getenv());
   private final NodeConfig config;
@@ -128,10 +129,10 @@ public final class NodeService {
   private final ServiceShutdown shutdown;
 
   /** Starting the HTTPS server is slow, and must not delay the other timers. */
-  private final NodeTimers httpsTimers = new NodeTimers(1);
+  private final NodeTimers httpsTimers = new NodeTimers(1, "https-timer");
 
   /** Answers the client queries that read from disk, which must not delay heartbeats. */
-  private final NodeTimers queryTimers = new NodeTimers(1);
+  private final NodeTimers queryTimers = new NodeTimers(1, "history");
 
   private final HttpsSwitch https;
 
@@ -368,7 +369,8 @@ public final class NodeService {
   public void start() throws CommandFailure {
     LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
     boolean wasClean = restartGuard.mark(instance);
-    ThreadPriority.raise();
+    ElasticPool.shared();
+    raisePriority();
     loop.start();
     watchdog.start(memberTimers);
     if (!config.role().isExecutor()) {
@@ -413,6 +415,17 @@ public final class NodeService {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
+  }
+
+  private static void raisePriority() {
+    try {
+      ThreadPriority.raise();
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot set real-time priority, so this node may be considered lost under heavy"
+              + " load: {}; run the service as root with the CAP_SYS_NICE capability",
+          e.getMessage());
+    }
   }
 
   /** Sends heartbeats during a slow step, and reports a stall of the member thread. */

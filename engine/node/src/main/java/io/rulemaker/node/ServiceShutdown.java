@@ -1,6 +1,7 @@
 package io.rulemaker.node;
 
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -32,6 +33,7 @@ final class ServiceShutdown {
 
   private final ServiceManager manager;
   private final NodeWatchdog watchdog;
+  private final FixedPool thread = new FixedPool(1, "shutdown");
   private final AtomicBoolean started = new AtomicBoolean();
   private final CompletableFuture<Integer> result = new CompletableFuture<>();
 
@@ -82,13 +84,16 @@ final class ServiceShutdown {
       return;
     }
     manager.stopping();
-    Runnable task =
+    thread.execute(
         () -> {
-          components.forEach(ServiceShutdown::close);
-          watchdog.stop(exitCode == ExitCodes.OK);
-          result.complete(exitCode);
-        };
-    new Thread(task, "shutdown").start();
+          try {
+            components.forEach(ServiceShutdown::close);
+            watchdog.stop(exitCode == ExitCodes.OK);
+          } finally {
+            result.complete(exitCode);
+          }
+        });
+    thread.shutdown();
   }
 
   static void close(AutoCloseable component) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class WorkerDecisions implements AutoCloseable {
   private static final long TIMEOUT_MS = 600_000;
 
-  private final NodeTimers timers = new NodeTimers(1);
+  private final NodeTimers timers = new NodeTimers(1, "timer");
   private final List<PolicySource> policies;
   private final DecisionRunner runner;
   private volatile CompletableFuture<MemberInput> result;

@@ -62,7 +62,7 @@ public final class KeyExchange implements AutoCloseable {
    * @param onRemoved called once if this node learns that it was removed from the cluster
    */
   public void start(Consumer<byte[]> bus, Runnable afterPoll, Runnable onRemoved) {
-    thread = DaemonThread.begin(() -> run(bus, afterPoll, onRemoved), "keys");
+    thread = DaemonThread.begin(() -> run(bus, afterPoll, onRemoved), "keys").vital();
   }
 
   private void run(Consumer<byte[]> bus, Runnable afterPoll, Runnable onRemoved) {

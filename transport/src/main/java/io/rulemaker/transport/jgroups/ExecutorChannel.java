@@ -2,7 +2,9 @@ package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.HostPort;
+import io.rulemaker.common.ThreadShortageException;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.LinkSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,7 +62,7 @@ public final class ExecutorChannel extends DirectChannel {
         for (int number = 0; number < addressesOf(member).size(); number++) {
           Link link = new Link(member, number);
           if (served.add(link)) {
-            DaemonThread.begin(() -> maintain(link), "session-reader");
+            startMaintaining(link);
           }
         }
       }
@@ -70,6 +72,15 @@ public final class ExecutorChannel extends DirectChannel {
   /** Returns the addresses of a member on the links that this node has too. */
   private List<String> addressesOf(String member) {
     return peers.getOrDefault(member, List.of()).stream().limit(addresses.size()).toList();
+  }
+
+  /** Starts the thread of a link, as soon as the host can create it. */
+  private void startMaintaining(Link link) {
+    try {
+      DaemonThread.begin(() -> maintain(link), "session-reader");
+    } catch (ThreadShortageException e) {
+      HandshakeLimiter.after(RECONNECT_MS, () -> startMaintaining(link));
+    }
   }
 
   private void maintain(Link link) {

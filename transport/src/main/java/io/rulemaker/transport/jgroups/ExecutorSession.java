@@ -144,7 +144,7 @@ final class ExecutorSession implements FailureDetector.Peer {
         watch.setDestination(link, (InetSocketAddress) socket.getRemoteSocketAddress());
       }
       replace(link, socket);
-      DaemonThread.begin(() -> write(link, socket), "session-writer");
+      DaemonThread.beginOrFail(() -> write(link, socket), "session-writer");
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       for (long nextNs = System.nanoTime() - BURST_NS; !ended; ) {
         long costNs = PACKET_NS + BYTE_NS * readPacket(link, in);

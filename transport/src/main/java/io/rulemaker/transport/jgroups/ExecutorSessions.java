@@ -108,7 +108,7 @@ final class ExecutorSessions {
         session.origins.add(origin);
       }
       socket.getOutputStream().write(ACCEPTED);
-      DaemonThread.begin(() -> session.serve(link, socket), "session-reader");
+      DaemonThread.beginOrFail(() -> session.serve(link, socket), "session-reader");
     }
   }
 

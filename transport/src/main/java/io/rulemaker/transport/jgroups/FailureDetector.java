@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.scheduler.config.LossDetection;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -90,6 +89,10 @@ public final class FailureDetector {
   private long nextCheckMs;
   private boolean linksChanged;
 
+  private static final class Callbacks {
+    static final ElasticPool POOL = new ElasticPool(2, "failure-detector");
+  }
+
   /** Creates a detector. Its callbacks run on other threads, because they can block. */
   FailureDetector(int lossDetectionMs, Consumer<NearMiss> nearMissListener, Runnable linkListener) {
     this(
@@ -97,7 +100,7 @@ public final class FailureDetector {
         nearMissListener,
         linkListener,
         () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-        Executors.newCachedThreadPool(task -> new DaemonThread(task, "failure-detector")));
+        Callbacks.POOL);
   }
 
   /** Creates a detector that reads the given monotonic clock, and has no threads of its own. */

@@ -47,7 +47,8 @@ final class GuardedServerSocket extends ServerSocket {
   public void bind(SocketAddress endpoint, int backlog) throws IOException {
     super.bind(endpoint, backlog);
     SegmentLimit.apply(this);
-    DaemonThread.begin(() -> AcceptLoop.run(this, super::accept, this::admit), "link-accept");
+    DaemonThread.begin(() -> AcceptLoop.run(this, super::accept, this::admit), "link-accept")
+        .vital();
   }
 
   private void admit(Socket raw) {

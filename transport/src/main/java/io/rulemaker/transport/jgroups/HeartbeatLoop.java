@@ -42,7 +42,7 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
   private final int[] mtus;
   private final boolean[] failureLogged;
   private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-  private final DaemonThread thread = new DaemonThread(this::run, "heartbeats");
+  private final DaemonThread thread = new DaemonThread(this::run, "heartbeats").vital();
   private volatile boolean closed;
   private long nextCheckNs;
 

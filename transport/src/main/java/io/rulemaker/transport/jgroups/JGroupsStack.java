@@ -79,6 +79,7 @@ final class JGroupsStack {
     prepare(transport, sockets);
     // On Java 21, a few virtual threads that block while holding a lock would stall all others.
     transport.useVirtualThreads(false);
+    transport.setThreadFactory(new StackThreads());
     MergeGrace grace = new MergeGrace(() -> detector.timeout().ms() + MERGE_GRACE_MS);
     JChannel channel =
         new JChannel(
@@ -97,6 +98,7 @@ final class JGroupsStack {
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
                     .printLocalAddress(false),
                 new FRAG4()));
+    StackThreads.replacePool(transport);
     // One sender thread per destination: an unresponsive member must not delay the others (see
     // FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);

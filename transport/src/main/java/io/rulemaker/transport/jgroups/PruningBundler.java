@@ -1,8 +1,10 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.common.ThreadShortageException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.protocols.PerDestinationBundler;
 
@@ -29,6 +31,17 @@ public final class PruningBundler extends PerDestinationBundler {
               () -> removeLeftMembers(absent.stream().filter(this::isAbsent).toList()),
               remove_delay,
               TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** JGroups would keep a queue whose thread has failed to start, and never send from it. */
+  @Override
+  public void doSend(Message message) throws Exception { // JGroups declares the generic Exception.
+    try {
+      super.doSend(message);
+    } catch (ThreadShortageException e) {
+      dests.remove(message.dest() == null ? NULL : message.dest());
+      throw e;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.common.thread.ElasticPool;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -229,7 +230,7 @@ class RedundantTransport extends BasicTCP {
         List.of(links).forEach(LinkQueue::close);
       }
       // Close on another thread, because closing could block on a frozen node's full buffers.
-      getThreadFactory().newThread(() -> servers.discard(each), "link-closing").start();
+      ElasticPool.shared().execute(() -> servers.discard(each));
     }
   }
 

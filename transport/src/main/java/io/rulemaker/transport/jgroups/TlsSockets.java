@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
 import io.rulemaker.transport.identity.EnrolledKey;
@@ -210,7 +210,7 @@ final class TlsSockets extends DefaultSocketFactory {
 
   /** Closes a socket on another thread, because closing blocks if the peer is frozen. */
   private static void closeLater(Socket socket) {
-    DaemonThread.begin(() -> HandshakeLimiter.close(socket), "link-closing");
+    ElasticPool.shared().execute(() -> HandshakeLimiter.close(socket));
   }
 
   /** Closes a socket without blocking, and discards the data that it has not sent. */

@@ -46,7 +46,7 @@ public final class KafkaChannel implements MemberChannel {
   private final MessageParts actionParts = new MessageParts(warnings);
   private final KafkaViewTracker views;
   private final KafkaClients clients;
-  private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
+  private final DaemonThread thread = new DaemonThread(this::run, "kafka-members").vital();
   private final BrokerSilence silence = new BrokerSilence(KafkaChannel::monotonicMs);
   private final SilenceDiagnosis diagnosis = new SilenceDiagnosis();
   private Consumer<Arrival> arrivalListener;
@@ -97,7 +97,7 @@ public final class KafkaChannel implements MemberChannel {
       throw e;
     }
     thread.start();
-    DaemonThread.begin(this::detectStalls, "kafka-stalls");
+    new DaemonThread(this::detectStalls, "kafka-stalls").vital().start();
     keys.start(announcement::set, () -> {}, () -> arrivalListener.accept(new Arrival.Removed()));
   }
 

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.kafka;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
@@ -82,7 +83,7 @@ final class MessageSender implements AutoCloseable {
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
   private final Producer<byte[], byte[]> plainProducer;
   private final RepeatedWarnings warnings;
-  private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages");
+  private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages").vital();
   private final Deque<Future<?>> unacknowledged = new ArrayDeque<>();
   private final AtomicBoolean repairing = new AtomicBoolean();
   private Producer<byte[], byte[]> leaderProducer;
@@ -368,7 +369,7 @@ final class MessageSender implements AutoCloseable {
       LOG.debug("Dropped a message that the brokers did not acknowledge: {}", failure.getMessage());
     }
     if (tooLarge && !repairing.getAndSet(true)) {
-      DaemonThread.begin(this::repairTopics, "kafka-topics");
+      ElasticPool.shared().execute(this::repairTopics);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,7 +28,7 @@ final class SilenceDiagnosis {
                   () ->
                       "brokers '%s' %s"
                           .formatted(settings.brokers(), new BrokerProbe(settings).diagnose()),
-                  task -> DaemonThread.begin(task, "kafka-probe"))
+                  ElasticPool.shared())
               .exceptionally(failure -> UNKNOWN);
     }
     return cause;

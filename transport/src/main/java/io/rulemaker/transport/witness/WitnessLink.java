@@ -89,7 +89,12 @@ public final class WitnessLink implements AutoCloseable {
         abort();
         throw notEnrolled(e);
       }
-      DaemonThread.begin(this::read, "witness-responses");
+      try {
+        DaemonThread.beginOrFail(this::read, "witness-responses");
+      } catch (IOException e) {
+        abort();
+        throw e;
+      }
     }
 
     private SSLSocket handshake(WitnessAddress witness) throws IOException {
@@ -248,7 +253,7 @@ public final class WitnessLink implements AutoCloseable {
 
   private synchronized void enqueue(QueuedRequest request) {
     if (writer == null && !closing) {
-      writer = DaemonThread.begin(this::run, "witness");
+      writer = DaemonThread.begin(this::run, "witness").vital();
     }
     if (state != null && state.up()) {
       silentSinceMs.compareAndSet(0, nowMs());

@@ -6,6 +6,7 @@ import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.runtime.UncaughtFailures;
 import io.rulemaker.node.tools.HostedCommands;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
@@ -36,11 +37,17 @@ public final class NodeRunCommand implements Callable<Integer> {
 
   @Mixin private NodeConfigOption nodeConfig;
 
+  private static void halt(int exitCode) {
+    ServiceLog.flush();
+    Runtime.getRuntime().halt(exitCode);
+  }
+
   @Override
   public Integer call() throws CommandFailure {
     NodeConfig config = nodeConfig.read();
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     ServiceLog.install();
+    Thread.setDefaultUncaughtExceptionHandler(new UncaughtFailures(NodeRunCommand::halt));
     AgentIsolation.install(SystemdSettings.standard().scopeCommand());
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
     HostedCommands commands = ServiceLoader.load(HostedCommands.class).findFirst().orElseThrow();
@@ -49,10 +56,8 @@ public final class NodeRunCommand implements Callable<Integer> {
         new Thread(
             () -> {
               service.leave();
-              int exitCode = service.awaitShutdown();
-              ServiceLog.flush();
               // Exit with the service's exit code instead of the signal's.
-              Runtime.getRuntime().halt(exitCode);
+              halt(service.awaitShutdown());
             },
             "node-shutdown");
     service.start();

@@ -210,7 +210,7 @@ public final class ConfinedJvm {
     builder.environment().clear();
     // Without a locale, the JVM cannot open paths that contain non-ASCII characters.
     builder.environment().put("LC_ALL", "C.UTF-8");
-    return builder.start();
+    return ChildProcesses.start(builder);
   }
 
   /** Returns whether the calling thread has a real-time priority, as in the node service. */

@@ -1,9 +1,10 @@
 package io.rulemaker.node.channel;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.ThreadShortageException;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
@@ -64,7 +65,7 @@ public final class LocalServer implements AutoCloseable {
 
   public void start() {
     // The threads of the clients inherit this priority.
-    ThreadPriority.computeThread(this::listen, "local-socket").start();
+    ThreadPriority.computeThread(this::listen, "local-socket").vital().start();
   }
 
   private void listen() {
@@ -85,8 +86,7 @@ public final class LocalServer implements AutoCloseable {
       String user = LocalSockets.peerUser(channel);
       if (LocalSockets.canAcceptClient(user, clients.stream().map(each -> each.user).toList())) {
         Client client = new Client(user, channel);
-        clients.add(client);
-        client.thread.start();
+        client.start();
         return;
       }
       LOG.warn("Rejected a local connection from user '{}': too many concurrent connections", user);
@@ -113,6 +113,16 @@ public final class LocalServer implements AutoCloseable {
       this.user = user;
       this.channel = channel;
       this.memory = user.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
+    }
+
+    void start() {
+      clients.add(this);
+      try {
+        thread.start();
+      } catch (ThreadShortageException e) {
+        clients.remove(this);
+        throw e;
+      }
     }
 
     private void serve() {

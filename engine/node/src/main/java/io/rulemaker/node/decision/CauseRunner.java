@@ -7,11 +7,12 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.RecentCauses;
 import io.rulemaker.controller.report.RecentCauses.Explained;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import java.util.LinkedHashMap;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -44,8 +44,8 @@ public final class CauseRunner implements AutoCloseable {
 
   private final IntFunction<Analyzer> analyzers;
   private final Consumer<RecentCauses> results;
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, task -> ThreadPriority.computeThread(task, "causes"));
+  private final FixedPool thread =
+      new FixedPool(1, task -> ThreadPriority.computeThread(task, "causes"));
   private final Map<Long, Future<Explained>> decisions = new LinkedHashMap<>();
 
   /** The last result; accessed only by {@link #thread}. */
@@ -55,10 +55,6 @@ public final class CauseRunner implements AutoCloseable {
   public CauseRunner(IntFunction<Analyzer> analyzers, Consumer<RecentCauses> results) {
     this.analyzers = analyzers;
     this.results = results;
-  }
-
-  void start() {
-    thread.prestartCoreThread();
   }
 
   /** Queues a decision, given its input with the {@code execution-date}. Returns at once. */

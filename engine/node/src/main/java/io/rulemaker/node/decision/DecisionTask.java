@@ -60,7 +60,7 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
     private static final long LARGE_CLUSTER = 5_000;
 
     private final ElementDecoder cib = new ElementDecoder();
-    private final NodeTimers timers = new NodeTimers(1);
+    private final NodeTimers timers = new NodeTimers(1, "timer");
     private List<PolicySource> sources;
     private Planner planner;
     private OscillationDetector detector;

@@ -45,7 +45,7 @@ public final class Decisions implements AutoCloseable {
   private List<PolicySource> preloaded;
 
   /** A dedicated thread for compiling policies, so that the member's timers are not delayed. */
-  private final NodeTimers compilations = new NodeTimers(1);
+  private final NodeTimers compilations = new NodeTimers(1, "policies");
 
   /**
    * Loads the policies. {@code timings} supplies the failure detection and fencing times for the
@@ -85,7 +85,7 @@ public final class Decisions implements AutoCloseable {
   public void start() throws CommandFailure {
     // Each new thread runs two programs to set its priority, which must not delay a failover.
     inputs.start();
-    causes.start();
+
     preloaded = userPolicies();
     String problem = runner.warmUp(preloaded).join();
     if (problem != null) {

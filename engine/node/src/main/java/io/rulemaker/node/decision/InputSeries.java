@@ -1,8 +1,8 @@
 package io.rulemaker.node.decision;
 
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.node.host.ThreadPriority;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;

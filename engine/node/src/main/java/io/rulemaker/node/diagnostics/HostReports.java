@@ -1,6 +1,8 @@
 package io.rulemaker.node.diagnostics;
 
 import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
@@ -14,7 +16,6 @@ import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.ForwardIds;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.host.ThreadPriority;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -23,7 +24,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -52,7 +52,7 @@ public final class HostReports {
   private final TaskTimer timers;
   private final ClusterLink link;
   private final Executor reader =
-      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "report"));
+      new FixedPool(1, task -> ThreadPriority.computeThread(task, "report"));
   private final AtomicLong lastRequestId = new AtomicLong(FIRST_REQUEST_ID);
   private final Map<Pending, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
 

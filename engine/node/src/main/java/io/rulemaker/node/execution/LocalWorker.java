@@ -9,6 +9,7 @@ import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ElasticPool;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.AgentRunner;
@@ -37,7 +38,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +58,7 @@ public final class LocalWorker implements AutoCloseable {
   private static final int MAX_QUEUED_OUTPUTS = 200;
 
   /** Writes the agents' output files, so that a blocked disk does not delay their results. */
-  private final ExecutorService logWriter =
+  private final ThreadPoolExecutor logWriter =
       new ThreadPoolExecutor(
           1,
           1,
@@ -87,6 +87,7 @@ public final class LocalWorker implements AutoCloseable {
       throws IOException {
     this.loop = loop;
     this.link = link;
+    logWriter.prestartCoreThread();
     RunningAgents running = new RunningAgents(config.runtimePath("agents"));
     this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
@@ -200,7 +201,8 @@ public final class LocalWorker implements AutoCloseable {
     return reply
         .thenApply(state -> ((Reply.State) state).cib())
         .thenApplyAsync(
-            cib -> new SbdPrecondition.ClusterState(cib, Cibs.observe(cib), current.holders()));
+            cib -> new SbdPrecondition.ClusterState(cib, Cibs.observe(cib), current.holders()),
+            ElasticPool.shared());
   }
 
   /** Rejects all further operations and cancels recurring ones. */

@@ -1,5 +1,6 @@
 package io.rulemaker.node.host;
 
+import io.rulemaker.common.process.ChildProcesses;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -22,7 +23,7 @@ public final class HostCommand {
    * command runs, so it must fit into the pipe buffer.
    */
   public static Process await(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).start();
+    Process process = ChildProcesses.start(new ProcessBuilder(command));
     try {
       if (process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         return process;

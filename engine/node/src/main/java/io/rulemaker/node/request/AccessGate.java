@@ -3,6 +3,8 @@ package io.rulemaker.node.request;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.common.thread.ElasticPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
@@ -40,6 +42,11 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
 
   private static final List<String> SECTIONS =
       List.of("crm_config", "nodes", "resources", "constraints");
+
+  /** Each check has its own thread, because it waits for the name service. */
+  private static final ElasticPool CHECKS =
+      new ElasticPool(
+          1, Integer.MAX_VALUE, task -> ThreadPriority.computeThread(task, "access-check"));
 
   /** Creates a gate that looks up the groups of users on this machine. */
   public AccessGate(MemberAccess members, Clock clock) {
@@ -98,7 +105,8 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
             callback.accept(
                 denied("cannot check the permissions of '" + user + "'; see the service log"));
           }
-        });
+        },
+        CHECKS);
   }
 
   private void restrict(

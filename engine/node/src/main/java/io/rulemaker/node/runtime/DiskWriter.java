@@ -24,7 +24,7 @@ public final class DiskWriter implements AutoCloseable {
   private final ConfigurationStore store;
   private final Consumer<MemberInput> reports;
   private final BlockingQueue<MemberOutput.Store> queue = new LinkedBlockingQueue<>();
-  private final Thread thread = new DaemonThread(this::write, "disk-writer");
+  private final Thread thread = new DaemonThread(this::write, "disk-writer").vital();
 
   /** Creates a writer that reports {@code Stored} or {@code StoreFailed} for each request. */
   public DiskWriter(ConfigurationStore store, Consumer<MemberInput> reports) {

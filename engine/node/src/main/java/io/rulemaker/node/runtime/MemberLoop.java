@@ -1,5 +1,8 @@
 package io.rulemaker.node.runtime;
 
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.SelfFencing;
@@ -12,7 +15,6 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.StepHeartbeats;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.node.host.ThreadPriority;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -48,8 +49,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private final Map<String, PendingTimer> pendingTimers = new HashMap<>();
   private final Map<Long, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
   private final ExecutorService replyBuilder =
-      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "query"));
-  private final Thread thread = new Thread(this::run, "member");
+      new FixedPool(1, task -> ThreadPriority.computeThread(task, "query"));
+  private final Thread thread = new DaemonThread(this::run, "member").vital();
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
   private final AtomicInteger failures = new AtomicInteger();
   private long lastRequestId;

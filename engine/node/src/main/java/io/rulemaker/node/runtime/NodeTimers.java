@@ -1,11 +1,9 @@
 package io.rulemaker.node.runtime;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +11,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeTimers implements TaskTimer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTimers.class);
 
-  private final ScheduledThreadPoolExecutor threads;
+  private final FixedPool threads;
 
-  public NodeTimers(int count) {
-    AtomicInteger created = new AtomicInteger();
-    threads =
-        new ScheduledThreadPoolExecutor(
-            count, task -> new DaemonThread(task, "timer-" + created.incrementAndGet()));
-    threads.setRemoveOnCancelPolicy(true);
+  /** Starts the threads, which the module's README lists by this name. */
+  public NodeTimers(int count, String name) {
+    threads = new FixedPool(count, name);
   }
 
   @Override
@@ -38,7 +33,7 @@ public final class NodeTimers implements TaskTimer, AutoCloseable {
   private static void run(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+    } catch (RuntimeException | Error e) {
       LOG.error("Internal error in a timer task; Rulemaker keeps running", e);
     }
   }

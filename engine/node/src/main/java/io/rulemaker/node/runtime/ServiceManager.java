@@ -36,7 +36,7 @@ public final class ServiceManager {
   private final long watchdogMs;
 
   /** Sends the notifications in order. Sending blocks while systemd does not read its socket. */
-  private final NodeTimers sender = new NodeTimers(1);
+  private final NodeTimers sender = new NodeTimers(1, "systemd");
 
   private boolean failureLogged;
   private volatile boolean starting = true;

@@ -41,7 +41,7 @@ public final class SbdGuard implements AutoCloseable {
   /**
    * A dedicated thread for verification, so that a hung disk does not delay the member's timers.
    */
-  private final NodeTimers thread = new NodeTimers(1);
+  private final NodeTimers thread = new NodeTimers(1, "sbd");
 
   private List<SbdDevice> checkedDevices;
   private SbdReport report;

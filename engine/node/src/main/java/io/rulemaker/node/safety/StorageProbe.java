@@ -31,7 +31,7 @@ public final class StorageProbe implements AutoCloseable {
   private final LongSupplier writeLimitMs;
 
   /** A dedicated thread for the probe, so that a hung disk does not delay the member's timers. */
-  private final NodeTimers thread = new NodeTimers(1);
+  private final NodeTimers thread = new NodeTimers(1, "storage-probe");
 
   /** Creates a probe for a directory. Write failures are published to all members. */
   public StorageProbe(Path directory, AttributePublisher publisher, LongSupplier writeLimitMs) {

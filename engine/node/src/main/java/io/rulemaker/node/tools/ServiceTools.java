@@ -4,6 +4,7 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.common.thread.ElasticPool;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
@@ -23,7 +24,9 @@ public final class ServiceTools implements ToolServer.Handler {
   private final Analyzer analyzer;
   private final HostedCommands commands;
   private final DampenedUpdates updates =
-      new DampenedUpdates(CompletableFuture.delayedExecutor(Retry.DELAY_MS, TimeUnit.MILLISECONDS));
+      new DampenedUpdates(
+          CompletableFuture.delayedExecutor(
+              Retry.DELAY_MS, TimeUnit.MILLISECONDS, ElasticPool.shared()));
 
   private record LocalMember(
       Admin admin,

@@ -1,9 +1,11 @@
 package io.rulemaker.node.tools;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.ThreadShortageException;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalSockets;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import java.io.IOException;
@@ -17,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -55,11 +55,7 @@ public final class ToolServer implements AutoCloseable {
   private final ServerSocketChannel server;
   private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
   private final Map<String, Semaphore> inputBudgets = new ConcurrentHashMap<>();
-  private final ScheduledThreadPoolExecutor deadlines =
-      new ScheduledThreadPoolExecutor(
-          1,
-          task -> new DaemonThread(task, "tool-deadlines"),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final FixedPool deadlines = new FixedPool(1, "tool-deadlines").discardingAfterShutdown();
 
   /** Runs one call. */
   @FunctionalInterface
@@ -74,12 +70,11 @@ public final class ToolServer implements AutoCloseable {
     this.timeout = timeout;
     this.handler = handler;
     this.server = LocalSockets.listen(path, group);
-    deadlines.setRemoveOnCancelPolicy(true);
   }
 
   public void start() {
     // The threads that run the tools inherit this priority.
-    ThreadPriority.computeThread(this::listen, "tool-socket").start();
+    ThreadPriority.computeThread(this::listen, "tool-socket").vital().start();
   }
 
   private void listen() {
@@ -107,6 +102,8 @@ public final class ToolServer implements AutoCloseable {
         return;
       }
       new RemoteProcess(channel, user, inputBudget(user)).startOver();
+    } catch (ThreadShortageException e) {
+      LOG.warn("Cannot serve a command-line tool: {}", e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOG.debug(
           "Cannot accept a request from a command-line tool; closing the connection: {}",

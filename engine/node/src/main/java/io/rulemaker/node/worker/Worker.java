@@ -5,13 +5,13 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.TaskTimer;
-import io.rulemaker.node.host.ThreadPriority;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -54,9 +54,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     this.timers = timers;
     this.onExit = onExit;
     // A process inherits the priority of the thread that starts it.
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            task -> ThreadPriority.computeThread(task, kind + "-worker"));
+    this.thread = new FixedPool(1, task -> ThreadPriority.computeThread(task, kind + "-worker"));
   }
 
   @Override
@@ -94,7 +92,7 @@ public final class Worker implements Analyzer, AutoCloseable {
         () -> {
           try {
             result.complete(execute(analysis, queuedNanos));
-          } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+          } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
           }
         };

@@ -66,7 +66,12 @@ final class WorkerProcess {
     this.process = child.process();
     this.in = new DataInputStream(process.getInputStream());
     this.out = new DataOutputStream(process.getOutputStream());
-    new DaemonThread(this::logErrors, kind + "-errors").start();
+    try {
+      DaemonThread.beginOrFail(this::logErrors, kind + "-errors");
+    } catch (IOException e) {
+      kill();
+      throw e;
+    }
   }
 
   void awaitReady() {
@@ -197,7 +202,8 @@ final class WorkerProcess {
   }
 
   void onExit(Runnable callback) {
-    process.onExit().thenRun(callback);
+    // The future fails if the JDK cannot create a thread to complete it.
+    process.onExit().whenComplete((exited, noThread) -> callback.run());
   }
 
   /** Sends SIGKILL without closing the pipes, which could block. */

@@ -61,7 +61,7 @@ class SurvivalWorkerTest {
       then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
       """;
 
-  private static final NodeTimers TIMERS = new NodeTimers(1);
+  private static final NodeTimers TIMERS = new NodeTimers(1, "timer");
 
   /** A normal-priority worker, because a background worker would starve on a busy machine. */
   private static final Worker WORKER =

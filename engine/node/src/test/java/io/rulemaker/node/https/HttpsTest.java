@@ -72,7 +72,7 @@ abstract class HttpsTest {
 
   /** A real worker process, so that the tests also cover the serialization of analyses. */
   private static final Worker WORKER =
-      new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), new NodeTimers(1));
+      new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), new NodeTimers(1, "timer"));
 
   /** The settings that the server reads; a test may replace them with those of the cluster. */
   volatile Supplier<ConsoleSettings> console;

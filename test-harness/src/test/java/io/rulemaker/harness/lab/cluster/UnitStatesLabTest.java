@@ -93,7 +93,7 @@ class UnitStatesLabTest {
               Long.parseLong(arguments[2]),
               0);
       try (ProcessRunner processes = new ProcessRunner(1_000, 1);
-          NodeTimers timers = new NodeTimers(1)) {
+          NodeTimers timers = new NodeTimers(1, "timer")) {
         CompletableFuture<OperationResult> answer = new CompletableFuture<>();
         new AgentDispatcher(AgentSettings.standard(), processes, timers)
             .perform(request, answer::complete);

@@ -1,0 +1,2 @@
+/** Thread pools that keep working while the host cannot create threads, and thread priorities. */
+package io.rulemaker.common.thread;
