@@ -1,6 +1,5 @@
 package io.rulemaker.fencing;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
@@ -12,8 +11,7 @@ import java.util.function.Consumer;
 record LocalAgentHost(ProcessRunner processes) implements AgentHost {
   @Override
   public CompletableFuture<Void> sleep(long delayMs) {
-    return CompletableFuture.runAsync(
-        () -> {}, CompletableFuture.delayedExecutor(delayMs, MILLISECONDS));
+    return CompletableFuture.runAsync(() -> {}, task -> processes.runLater(delayMs, task));
   }
 
   @Override

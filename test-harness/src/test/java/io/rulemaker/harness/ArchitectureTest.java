@@ -58,7 +58,7 @@ class ArchitectureTest {
 
   /** The packages that run in the node service and have threads. */
   private static final String[] SERVICE =
-      Stream.of("agents", "transport", "node")
+      Stream.of("agents", "fencing", "transport", "node")
           .map(module -> "io.rulemaker." + module + "..")
           .toArray(String[]::new);
 
