@@ -13,10 +13,10 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,7 +38,7 @@ public final class OperationRunner {
   private final StartedResources started;
   private final Function<PerformOperation, OperationRequest> call;
   private final TaskTimer timers;
-  private final Executor launcher;
+
   private final Consumer<OperationFinished> reports;
   private final Map<String, ResourceQueue> queues = new LinkedHashMap<>();
   private final Queue<Runnable> outbox = new ArrayDeque<>();
@@ -49,23 +49,13 @@ public final class OperationRunner {
   private long newestTerm;
   private String refusal;
 
-  /** Creates a runner that calls agents on the thread that made them due. */
-  public OperationRunner(
-      AgentRunner agents,
-      StartedResourceStore store,
-      Function<PerformOperation, OperationRequest> call,
-      TaskTimer timers,
-      Consumer<OperationFinished> reports) {
-    this(agents, store, call, timers, Runnable::run, reports);
-  }
-
   /**
    * Creates a runner.
    *
+   * @param agents is called on the thread that made an operation due, and so must not block
    * @param store persists the start parameters of resources across service restarts
    * @param call transforms the request passed to the agent, for example {@link
    *     AgentEnvironment#withActionIdentity}; reports contain the original request
-   * @param launcher calls the agents, which reads files and so must not block the member thread
    * @param reports receives results; a recurring operation is reported when its result changes
    */
   public OperationRunner(
@@ -73,13 +63,12 @@ public final class OperationRunner {
       StartedResourceStore store,
       Function<PerformOperation, OperationRequest> call,
       TaskTimer timers,
-      Executor launcher,
       Consumer<OperationFinished> reports) {
     this.agents = agents;
     this.started = new StartedResources(store);
     this.call = call;
     this.timers = timers;
-    this.launcher = launcher;
+
     this.reports = reports;
   }
 
@@ -104,6 +93,11 @@ public final class OperationRunner {
     AtomicBoolean idle = new AtomicBoolean();
     locked(() -> idle.set(started.isIdle()));
     return idle.get();
+  }
+
+  /** Returns the next run of each recurring operation. */
+  synchronized List<NextRun> nextRuns() {
+    return queues.values().stream().flatMap(ResourceQueue::nextRuns).toList();
   }
 
   /** Rejects all further actions, because the node is leaving or is not allowed to act. */
@@ -395,7 +389,7 @@ public final class OperationRunner {
             answer.accept(OperationResult.error(reason));
           }
         };
-    outbox.add(() -> launcher.execute(launch));
+    outbox.add(launch);
   }
 
   /** Schedules a task after a delay. The task runs under the lock. */

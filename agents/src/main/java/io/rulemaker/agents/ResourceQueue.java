@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The operation queue of one resource on this node. Operations run one at a time in request order,
@@ -23,7 +24,7 @@ import java.util.Set;
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
-  private static final Set<String> READ_ONLY_TASKS =
+  static final Set<String> READ_ONLY_TASKS =
       Set.of("monitor", "notify", "meta-data", "validate-all", OperationRequest.RESERVE);
 
   private final OperationRunner owner;
@@ -97,6 +98,10 @@ final class ResourceQueue {
     }
   }
 
+  Stream<NextRun> nextRuns() {
+    return recurring.values().stream().map(RecurringTask::nextRun);
+  }
+
   void cancelRecurring() {
     List.copyOf(recurring.keySet()).forEach(this::cancel);
   }
@@ -168,12 +173,21 @@ final class ResourceQueue {
     private OperationResult last;
     private TaskTimer.Timer timer;
     private boolean cancelled;
+    private long results;
+    private long delayMs;
 
     RecurringTask(PerformOperation action) {
       this.action = action;
     }
 
+    NextRun nextRun() {
+      OperationRequest request = action.request();
+      return new NextRun(action.key(), results, request.key(), delayMs, request.timeoutMs());
+    }
+
     void recordResult(OperationResult result, long nextRunInMs) {
+      results++;
+      delayMs = nextRunInMs;
       if (last == null
           || last.exitCode() != result.exitCode()
           || last.status() != result.status()

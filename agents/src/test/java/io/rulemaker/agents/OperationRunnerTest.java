@@ -84,6 +84,20 @@ class OperationRunnerTest {
   }
 
   @Test
+  void monitorIsOverdueFromItsTimeoutUntilItsResult() {
+    OverdueMonitors overdue = new OverdueMonitors(runner);
+    dispatch("web", "monitor", 10_000, Map.of());
+    pending.remove(0).accept(OperationResult.done(0));
+    for (int second = 0; second <= 32; second++) {
+      assertEquals(List.of(), overdue.check(), second + " s");
+      advance(OverdueMonitors.CHECK_INTERVAL_MS);
+    }
+    assertEquals(List.of("web_monitor_10000"), overdue.check());
+    pending.remove(0).accept(OperationResult.done(0));
+    assertEquals(List.of(), overdue.check());
+  }
+
+  @Test
   void passesTermAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
     OperationRunner marking =

@@ -47,6 +47,11 @@ public final class Deadline implements AutoCloseable {
     suspended = value;
   }
 
+  /** Returns the time that has counted so far, rounded down to a tenth of the limit. */
+  synchronized long elapsedMs() {
+    return (TICKS - ticksLeft) * tickMs;
+  }
+
   public boolean hasExpired() {
     return expired;
   }

@@ -97,8 +97,9 @@ public final class ProcessRunner implements AutoCloseable {
    * @param whenDone receives the outcome once, on a thread that it may block
    */
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
+    long usedMs = TimeBudget.usedMs(spec);
     worker.execute(
-        () -> start(spec, 0, outcome -> callbacks.execute(() -> whenDone.accept(outcome))));
+        () -> start(spec, usedMs, outcome -> callbacks.execute(() -> whenDone.accept(outcome))));
   }
 
   /** Runs a task after a delay, on a thread that it may block. */

@@ -85,6 +85,7 @@ final class FenceChecker {
     List<SafetyWarning> warnings =
         SafetyWarning.of(state, cluster).stream()
             .filter(warning -> warning.kind() != SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE)
+            .filter(warning -> warning.kind() != SafetyWarning.Kind.MONITOR_OVERDUE)
             .toList();
     boolean passed = warnings.isEmpty() && results.stream().allMatch(FenceCheck.NodeResult::passed);
     return new FenceCheck(passed, results, warnings);

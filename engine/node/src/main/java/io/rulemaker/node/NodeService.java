@@ -1,5 +1,6 @@
 package io.rulemaker.node;
 
+import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.Version;
@@ -103,8 +104,8 @@ public final class NodeService {
   /** Runs the tasks that access the data directory or node.yaml, in order. */
   private final NodeTimers fileTimers = new NodeTimers(1, "file-timer");
 
-  /** Starts resource agents and alert agents, which reads their files and secrets. */
-  private final NodeTimers launcher = new NodeTimers(1, "launcher");
+  /** Selects the alerts for each event, in order. */
+  private final NodeTimers alertTimers = new NodeTimers(1, "alerts");
 
   private final ServiceManager manager = new ServiceManager(System.getenv());
   private final NodeConfig config;
@@ -251,7 +252,6 @@ public final class NodeService {
               started,
               toolVariables,
               timers,
-              launcher,
               clocks.monotonic());
     } catch (UnsupportedFormatException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
@@ -391,6 +391,7 @@ public final class NodeService {
     tools.start();
     sbd.start(timers);
     storageProbe.start(timers);
+    worker.reportOverdueMonitors(timers, publisher(SafetyWarning.OVERDUE_MONITORS));
 
     if (!config.role().isExecutor()) {
       timeline.start();
@@ -523,7 +524,7 @@ public final class NodeService {
     } else if (output instanceof MemberOutput.Publish publish) {
       EventLogger.effect(publish.effect());
     } else if (output instanceof MemberOutput.Alert alert) {
-      launcher.after(0, () -> alerts.dispatch(alert.event()));
+      alertTimers.after(0, () -> alerts.dispatch(alert.event()));
     } else if (output instanceof MemberOutput.Failed failure) {
       LOG.error(
           "Internal error (ID {}) while processing an input of type {}",
@@ -569,7 +570,7 @@ public final class NodeService {
         new ArrayList<>(List.of(network.link, network.witness, network.keyTimers));
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
-    components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, launcher));
+    components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, alertTimers));
     components.addAll(List.of(worker, sbd, storageProbe, alerts));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);

@@ -23,6 +23,9 @@ import java.util.Locale;
  * @param message the condition, its consequence and its fix, in one line
  */
 public record SafetyWarning(Kind kind, String node, String message) {
+  /** The private node attribute that lists a node's overdue monitors. */
+  public static final String OVERDUE_MONITORS = "rulemaker-overdue-monitors";
+
   private static final SafetyWarning FENCING_DISABLED =
       new SafetyWarning(
           Kind.FENCING_DISABLED,
@@ -39,7 +42,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
     POSSIBLE_HOLDER,
     POLICY_DISABLED,
     POLICY_CONFLICT,
-    POLICY_ENDANGERS_DATA;
+    POLICY_ENDANGERS_DATA,
+    MONITOR_OVERDUE;
 
     /** Returns the stable machine-readable identifier, such as {@code sbd-not-ready}. */
     public String id() {
@@ -63,6 +67,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
     }
     NodeState.privateValues(state.cib(), DiskHealth.ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
+    NodeState.privateValues(state.cib(), OVERDUE_MONITORS)
+        .forEach((node, monitors) -> warnings.add(overdue(node, monitors)));
     for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
       warnings.add(new SafetyWarning(Kind.POSSIBLE_HOLDER, holder.node(), holder.describe()));
     }
@@ -81,6 +87,15 @@ public record SafetyWarning(Kind kind, String node, String message) {
       String message = "DATA AT RISK: a rule with @EndangersData can cause split brain: " + rule;
       warnings.add(new SafetyWarning(Kind.POLICY_ENDANGERS_DATA, null, message));
     }
+  }
+
+  private static SafetyWarning overdue(String node, String monitors) {
+    return new SafetyWarning(
+        Kind.MONITOR_OVERDUE,
+        node,
+        ("Monitors are overdue on %s, so the state of their resources is unknown: %s. Check that"
+                + " host for hung mounts and long-running operations.")
+            .formatted(node, monitors));
   }
 
   private static SafetyWarning sbdNotReady(String node, String problem) {

@@ -1,5 +1,6 @@
 package io.rulemaker.node.execution;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,13 +44,17 @@ public final class AlertRunner implements AutoCloseable {
   private final SecretStore store;
   private final Map<String, RecipientQueue> queues = new HashMap<>();
   private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
-  private Map<String, String> toolVariables = Map.of();
+  private volatile Map<String, String> toolVariables = Map.of();
   private long sequence;
   private boolean closed;
 
   private record Call(Alert alert, AlertEvent event, long sequence) {}
 
-  private static final class RecipientQueue {
+  private final class RecipientQueue {
+    /** Keeps a hung secret from delaying other recipients, and the events in order. */
+    final Executor launcher =
+        MoreExecutors.newSequentialExecutor(task -> processes.runLater(0, task));
+
     final Queue<Call> waiting = new ArrayDeque<>();
     int running;
     long dropped;
@@ -119,6 +125,14 @@ public final class AlertRunner implements AutoCloseable {
     while (!closed && queue.running < MAX_CONCURRENT_AGENTS && !queue.waiting.isEmpty()) {
 
       Call call = queue.waiting.remove();
+      queue.running++;
+      queue.launcher.execute(() -> launch(id, queue, call));
+    }
+  }
+
+  private void launch(String id, RecipientQueue queue, Call call) {
+    boolean launched = false;
+    try {
       ResolvedSecrets secrets = new ResolvedSecrets(store);
       ProcessSpec spec =
           new ProcessSpec(
@@ -128,20 +142,28 @@ public final class AlertRunner implements AutoCloseable {
               call.alert().timeoutMs());
       if (secrets.problem().isPresent()) {
         LOG.warn("Alert '{}' was not sent: {}", id, secrets.problem().get());
-        continue;
+        return;
       }
-      queue.running++;
       processes.run(spec, outcome -> onExit(id, queue, spec, secrets.redact(outcome)));
+      launched = true;
+    } finally {
+      if (!launched) {
+        release(id, queue);
+      }
     }
   }
 
-  private synchronized void onExit(
-      String id, RecipientQueue queue, ProcessSpec spec, ProcessOutcome outcome) {
-    queue.running--;
+  private void onExit(String id, RecipientQueue queue, ProcessSpec spec, ProcessOutcome outcome) {
+
     if (!outcome.succeeded()) {
       LOG.warn(
           "Alert '{}': agent '{}' {}", id, spec.command().get(0), failureMessage(spec, outcome));
     }
+    release(id, queue);
+  }
+
+  private synchronized void release(String id, RecipientQueue queue) {
+    queue.running--;
     if (queue.dropped > 0 && queue.waiting.isEmpty()) {
       LOG.warn("Alert '{}': dropped {} event(s) while the queue was full", id, queue.dropped);
       queue.dropped = 0;

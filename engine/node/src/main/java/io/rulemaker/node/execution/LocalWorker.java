@@ -1,11 +1,14 @@
 package io.rulemaker.node.execution;
 
+import com.google.common.collect.Iterables;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.agents.AgentDispatcher;
 import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.OperationRunner;
+import io.rulemaker.agents.OverdueMonitors;
 import io.rulemaker.agents.StartedResourceStore;
+import io.rulemaker.agents.TimeLimitedRunner;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.common.DaemonThread;
@@ -29,12 +32,15 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.diagnostics.EventLogger;
+import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
+import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.safety.SbdGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +59,16 @@ public final class LocalWorker implements AutoCloseable {
   /** The delay between SIGTERM and SIGKILL for an agent that exceeded its timeout, in ms. */
   private static final long KILL_GRACE_MS = 5_000;
 
+  /**
+   * How long after its timeout an operation's result may arrive. This covers killing the agent and
+   * reading its metadata, and is less than the default {@code cluster-delay}.
+   */
+  private static final long RESULT_GRACE_MS = 50_000;
+
+  /** The same for fence devices, whose own timeouts can exceed that of the operation. */
+  private static final long DEVICE_RESULT_GRACE_MS = TimeUnit.HOURS.toMillis(1);
+
+  private static final int MAX_LISTED_MONITORS = 10;
   private static final int THREADS = 2;
 
   private static final int MAX_QUEUED_OUTPUTS = 200;
@@ -66,6 +82,9 @@ public final class LocalWorker implements AutoCloseable {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_QUEUED_OUTPUTS),
           task -> new DaemonThread(task, "agent-log"));
+
+  /** Runs the steps that read agents and secrets, and so block if their file system hangs. */
+  private final ElasticPool launchers = new ElasticPool(2, "launcher").discardingAfterShutdown();
 
   private final MemberLoop loop;
   private final ClusterLink link;
@@ -82,7 +101,6 @@ public final class LocalWorker implements AutoCloseable {
       StartedResourceStore started,
       Map<String, String> toolVariables,
       TaskTimer timers,
-      TaskTimer launcher,
       Clock clock)
       throws IOException {
     this.loop = loop;
@@ -95,10 +113,18 @@ public final class LocalWorker implements AutoCloseable {
     DeviceActions actions =
         new DeviceActions(
             fenceAgents, clock, new SbdPrecondition(processes, () -> clusterState(current)));
-    AgentRunner devices = new DeviceRunner(fenceAgents, actions, clock, timers);
+    TaskTimer mayBlock = (delayMs, task) -> timers.after(delayMs, () -> launchers.execute(task));
+    AgentRunner devices =
+        new TimeLimitedRunner(
+            new DeviceRunner(fenceAgents, actions, clock, timers),
+            launchers,
+            timers,
+            DEVICE_RESULT_GRACE_MS);
 
     AgentSettings settings = AgentSettings.standard().withEnvironment(toolVariables);
-    AgentRunner agents = new AgentDispatcher(settings, processes, timers);
+    AgentRunner agents =
+        new TimeLimitedRunner(
+            new AgentDispatcher(settings, processes, mayBlock), launchers, timers, RESULT_GRACE_MS);
     AgentRunner logged =
         new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone(), logWriter);
     AgentRunner guarded = sbd.guardedRunner(logged);
@@ -109,20 +135,16 @@ public final class LocalWorker implements AutoCloseable {
         };
     this.runner =
         new OperationRunner(
-            all,
-            started,
-            AgentEnvironment::withActionIdentity,
-            timers,
-            call -> launcher.after(0, call),
-            this::report);
+            all, started, AgentEnvironment::withActionIdentity, timers, this::report);
+
     DeviceFencer deviceFencer =
         new DeviceFencer(
             new UsableDevices(current, loop::ask),
             actions,
             new DeviceTargets(actions, clock),
-            timers,
+            mayBlock,
             () -> ThreadLocalRandom.current().nextDouble());
-    this.fencer = new LocalFencer(deviceFencer, timers, this::report);
+    this.fencer = new LocalFencer(deviceFencer, mayBlock, this::report);
   }
 
   /** Creates the state directory that the distributions' resource agents require. */
@@ -135,6 +157,22 @@ public final class LocalWorker implements AutoCloseable {
           AGENT_STATE,
           e.toString());
     }
+  }
+
+  /** Keeps the overdue monitors of this node in the cluster status. */
+  public void reportOverdueMonitors(NodeTimers timers, AttributePublisher publisher) {
+    OverdueMonitors monitors = new OverdueMonitors(runner);
+    timers.every(
+        OverdueMonitors.CHECK_INTERVAL_MS,
+        () -> {
+          List<String> overdue = monitors.check();
+          String listed = String.join(", ", Iterables.limit(overdue, MAX_LISTED_MONITORS));
+          String text = overdue.size() > MAX_LISTED_MONITORS ? listed + " and others" : listed;
+          if (publisher.set(overdue.isEmpty() ? null : text) && !overdue.isEmpty()) {
+            LOG.warn("Monitors are overdue: {}", text);
+          }
+        });
+    publisher.start(timers);
   }
 
   /** Returns whether this node runs no resource that could fail over to another node. */
@@ -214,6 +252,7 @@ public final class LocalWorker implements AutoCloseable {
   @Override
   public void close() {
     processes.close();
+    launchers.shutdown();
     logWriter.shutdown();
   }
 }

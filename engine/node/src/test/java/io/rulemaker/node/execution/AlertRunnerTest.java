@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +159,23 @@ class AlertRunnerTest {
       await(() -> lines(out).size() == 2);
     }
     assertFalse(Files.exists(missing));
+  }
+
+  @Test
+  void hungSecretDelaysOnlyItsOwnAlert() throws IOException, InterruptedException {
+    Path out = directory.resolve("out");
+    Path agent = program("agent", "echo $CRM_alert_recipient >> " + out);
+    Alert other =
+        new Alert(
+            "b", agent.toString(), "other", 10_000, "%s", Set.of(Kind.NODE), Set.of(), Map.of());
+    List<Alert> alerts = List.of(alert(agent, "{secret:a}", Map.of()), other);
+    CompletableFuture<String> mount = new CompletableFuture<>();
+    try (AlertRunner runner = new AlertRunner(() -> alerts, "1", name -> mount.join())) {
+      runner.dispatch(LOST);
+      await(() -> lines(out).equals(List.of("other")));
+      mount.complete("late");
+      await(() -> lines(out).equals(List.of("other", "late")));
+    }
   }
 
   @Test
