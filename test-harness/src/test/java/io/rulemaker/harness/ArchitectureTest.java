@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -255,6 +256,34 @@ class ArchitectureTest {
                 + "|java.lang.Thread.<init>")
         || (member.matches("java.util.concurrent.CompletableFuture.(\\w+Async|delayedExecutor)")
             && !hasExecutor);
+  }
+
+  @Test
+  void onlyListedClassesOfTheServiceLookUpNames() throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (JavaClass one :
+        product.that(resideInAnyPackage(SERVICE).or(resideInAPackage("io.rulemaker.common..")))) {
+      if (one.getAccessesFromSelf().stream().anyMatch(ArchitectureTest::looksUpName)) {
+        found.add(topLevelName(one));
+      }
+    }
+    assertEquals(
+        ServiceReadme.firstColumn("Name lookups"),
+        found,
+        "a lookup can hang, so engine/node/README.md must state on which thread it runs");
+  }
+
+  private static boolean looksUpName(JavaAccess<?> access) {
+    return access
+        .getTarget()
+        .getFullName()
+        .matches(
+            "(java.net.InetAddress.get(ByName|AllByName|LocalHost|(Canonical)?HostName)"
+                + "|java.net.(InetSocketAddress|Socket).<init>.java.lang.String"
+                + "|java.net.InetSocketAddress.getHostName"
+                + "|io.rulemaker.common.HostPort.resolve"
+                + "|jdk.net.ExtendedSocketOptions.SO_PEERCRED"
+                + "|java.nio.file.[\\w.]+\\.(getOwner|owner|group|lookupPrincipal)).*");
   }
 
   @Test

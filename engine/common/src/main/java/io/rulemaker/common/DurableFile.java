@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -111,11 +112,14 @@ public final class DurableFile implements AutoCloseable {
     Files.createFile(temporary, PrivateFiles.FILE);
     PosixFileAttributeView view =
         Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
-    if (old != null && !old.owner().equals(view.getOwner())) {
-      view.setOwner(old.owner());
-    }
-    if (old != null && !old.group().equals(view.readAttributes().group())) {
-      view.setGroup(old.group());
+    if (old != null) {
+      // Numeric IDs, because a lookup of the names would block while a directory client hangs.
+      for (String id : List.of("unix:uid", "unix:gid")) {
+        Object owner = Files.getAttribute(file, id);
+        if (!owner.equals(Files.getAttribute(temporary, id))) {
+          Files.setAttribute(temporary, id, owner);
+        }
+      }
     }
     Set<PosixFilePermission> permissions =
         access.mode == null ? old.permissions() : PosixFilePermissions.fromString(access.mode);

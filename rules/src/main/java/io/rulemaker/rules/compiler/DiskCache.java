@@ -75,8 +75,11 @@ public final class DiskCache extends CachingCompiler {
       // In a sticky parent such as /tmp, other users cannot replace the directory.
       boolean shared =
           (mode & WRITABLE_BY_OTHERS) != 0 && (each.equals(real) || (mode & STICKY) == 0);
-      String owner = Files.getOwner(each).getName();
-      if (shared || !(owner.equals("root") || owner.equals(System.getProperty("user.name")))) {
+      // The node service runs as root, and must not wait for the name service.
+      boolean trusted =
+          (int) Files.getAttribute(each, "unix:uid") == 0
+              || Files.getOwner(each).getName().equals(System.getProperty("user.name"));
+      if (shared || !trusted) {
         throw new IOException("Other users can modify " + each);
       }
     }

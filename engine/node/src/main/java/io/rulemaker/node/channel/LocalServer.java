@@ -83,13 +83,14 @@ public final class LocalServer implements AutoCloseable {
 
   private void admit(SocketChannel channel) throws IOException {
     try {
-      String user = LocalSockets.peerUser(channel);
-      if (LocalSockets.canAcceptClient(user, clients.stream().map(each -> each.user).toList())) {
-        Client client = new Client(user, channel);
-        client.start();
+      String account = LocalSockets.peerAccount(channel);
+      if (LocalSockets.canAcceptClient(
+          account, clients.stream().map(each -> each.account).toList())) {
+        new Client(account, channel).start();
         return;
       }
-      LOG.warn("Rejected a local connection from user '{}': too many concurrent connections", user);
+      LOG.warn(
+          "Rejected a local connection from user '{}': too many concurrent connections", account);
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot serve a client of local socket '{}': {}", path, e.toString());
     }
@@ -97,7 +98,11 @@ public final class LocalServer implements AutoCloseable {
   }
 
   private final class Client {
-    private final String user;
+    private final String account;
+
+    /** The name of the account, once it has been looked up. */
+    private volatile String user;
+
     private final SocketChannel channel;
     private final Semaphore memory;
     private final FrameBuffer frames = new FrameBuffer();
@@ -109,10 +114,11 @@ public final class LocalServer implements AutoCloseable {
     private int reservedBytes;
     private Future<?> deadline;
 
-    Client(String user, SocketChannel channel) {
-      this.user = user;
+    Client(String account, SocketChannel channel) {
+      this.account = account;
+      this.user = account;
       this.channel = channel;
-      this.memory = user.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
+      this.memory = account.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
     }
 
     void start() {
@@ -127,6 +133,7 @@ public final class LocalServer implements AutoCloseable {
 
     private void serve() {
       try {
+        user = LocalSockets.peerUser(channel, account);
         MemberClient member = members.forUser(user);
         while (server.isOpen()) {
           Envelope request = receive();

@@ -61,8 +61,28 @@ public final class LocalSockets {
     throw new IOException("a node service is already running; stop it first");
   }
 
-  /** Returns the system user at the other end of a connection, as reported by the kernel. */
-  public static String peerUser(SocketChannel channel) throws IOException {
+  /**
+   * Returns the account to which the connection limits of a client apply: {@link #ROOT}, or a user
+   * ID. It looks up no name, unless the C library cannot be called.
+   */
+  public static String peerAccount(SocketChannel channel) throws IOException {
+    try {
+      long id = PeerCredentials.userId(channel);
+      return id == 0 ? ROOT : "#" + id;
+    } catch (LinkageError e) {
+      return lookUpPeer(channel);
+    }
+  }
+
+  /**
+   * Returns the system user at the other end of a connection, given its {@link #peerAccount}.
+   * Except for root, this waits for the name service, so call it on the client's own thread.
+   */
+  public static String peerUser(SocketChannel channel, String account) throws IOException {
+    return account.equals(ROOT) ? ROOT : lookUpPeer(channel);
+  }
+
+  private static String lookUpPeer(SocketChannel channel) throws IOException {
     return channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
   }
 

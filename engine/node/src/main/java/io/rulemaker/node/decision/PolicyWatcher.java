@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * cannot use.
  */
 public final class PolicyWatcher {
-  private static final String ROOT = "root";
+  private static final Integer ROOT = 0;
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatcher.class);
 
   private static final long POLL_INTERVAL_MS = 5_000;
@@ -200,17 +200,23 @@ public final class PolicyWatcher {
    */
   private static Optional<String> ownershipProblem(Path path) throws IOException {
     PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
-    String owner = file.owner().getName();
-    String group = file.group().getName();
+    Object owner = Files.getAttribute(path, "unix:uid");
     Set<PosixFilePermission> permissions = file.permissions();
-    String currentUser = Files.getOwner(Path.of("/proc/self")).getName();
-    boolean trustedOwner = owner.equals(ROOT) || owner.equals(currentUser);
-    boolean sharedGroup = !group.equals(ROOT) && !group.equals(owner);
+    boolean trustedOwner =
+        owner.equals(ROOT) || owner.equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
     if (trustedOwner
         && !permissions.contains(PosixFilePermission.OTHERS_WRITE)
-        && !(sharedGroup && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
+        && !(permissions.contains(PosixFilePermission.GROUP_WRITE) && hasSharedGroup(path, file))) {
       return Optional.empty();
     }
-    return Optional.of("'" + path + "' is owned by '" + owner + "', or is writable by other users");
+    return Optional.of(
+        "'" + path + "' is owned by user ID " + owner + ", or is writable by other users");
+  }
+
+  /** Looks up names, which can block, only if neither the owner nor the group is root. */
+  private static boolean hasSharedGroup(Path path, PosixFileAttributes file) throws IOException {
+    return !Files.getAttribute(path, "unix:gid").equals(ROOT)
+        && (Files.getAttribute(path, "unix:uid").equals(ROOT)
+            || !file.group().getName().equals(file.owner().getName()));
   }
 }

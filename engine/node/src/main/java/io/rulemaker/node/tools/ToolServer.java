@@ -95,13 +95,13 @@ public final class ToolServer implements AutoCloseable {
 
   private void admit(SocketChannel channel) {
     try {
-      String user = LocalSockets.peerUser(channel);
-      if (LocalSockets.canAcceptClient(user, List.copyOf(users.values()))) {
-        users.put(channel, user);
-        new DaemonThread(() -> serve(channel, user), "tool-call").start();
+      String account = LocalSockets.peerAccount(channel);
+      if (LocalSockets.canAcceptClient(account, List.copyOf(users.values()))) {
+        users.put(channel, account);
+        new DaemonThread(() -> identifyAndServe(channel, account), "tool-call").start();
         return;
       }
-      new RemoteProcess(channel, user, inputBudget(user)).startOver();
+      new RemoteProcess(channel, account, inputBudget(account)).startOver();
     } catch (ThreadShortageException e) {
       LOG.warn("Cannot serve a command-line tool: {}", e.getMessage());
     } catch (IOException | RuntimeException e) {
@@ -119,6 +119,17 @@ public final class ToolServer implements AutoCloseable {
 
   static int inputLimitBytes(String user) {
     return user.equals(LocalSockets.ROOT) ? LiveClient.FRAME_LIMIT_BYTES : USER_INPUT_BYTES;
+  }
+
+  private void identifyAndServe(SocketChannel channel, String account) {
+    try {
+      serve(channel, LocalSockets.peerUser(channel, account));
+    } catch (IOException e) {
+      LOG.debug("Cannot identify the user of a command-line tool: {}", e.toString());
+    } finally {
+      users.remove(channel);
+      disconnect(channel);
+    }
   }
 
   private void serve(SocketChannel channel, String user) {
@@ -145,8 +156,6 @@ public final class ToolServer implements AutoCloseable {
           "Lost the connection to a command-line tool run by user '{}': {}", user, e.getMessage());
     } finally {
       deadline.cancel(false);
-      users.remove(channel);
-      disconnect(channel);
     }
   }
 
