@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.QueueStatistics;
@@ -101,6 +102,7 @@ final class LinkRoutes extends RouteBuilder {
         .otherwise()
         .to(TRANSMIT);
     fromQueue(bulkOut)
+        .process(LinkRoutes::leaveRealTime)
         .doTry()
         .to(TRANSMIT)
         .doFinally()
@@ -122,11 +124,13 @@ final class LinkRoutes extends RouteBuilder {
         .otherwise()
         .to(entryOf(control));
     fromQueue(bulkIn)
+        .process(LinkRoutes::leaveRealTime)
         .process(exchange -> decode(exchange, codec::decode))
         .to(entryOf(control))
         .process(exchange -> incoming.leave(sender(exchange), traffic(exchange)));
     from(EXECUTORS)
         .routeId("executors")
+        .process(LinkRoutes::leaveRealTime)
         .process(exchange -> decode(exchange, this::decodeThrottled))
         .to(entryOf(control))
         .process(this::charge);
@@ -146,6 +150,11 @@ final class LinkRoutes extends RouteBuilder {
     return from(uri)
         .routeId(queue.name)
         .process(exchange -> queue.remove((Long) exchange.getMessage().getHeader(ADDED_HEADER)));
+  }
+
+  /** At real-time priority, encoding or decoding a large message would starve the applications. */
+  private static void leaveRealTime(Exchange exchange) {
+    ThreadPriority.setCompute();
   }
 
   private static String entryOf(QueueMeter queue) {

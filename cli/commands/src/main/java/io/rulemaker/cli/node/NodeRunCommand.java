@@ -6,6 +6,7 @@ import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.host.MemoryLock;
 import io.rulemaker.node.runtime.UncaughtFailures;
 import io.rulemaker.node.tools.HostedCommands;
 import java.util.ServiceLoader;
@@ -60,6 +61,7 @@ public final class NodeRunCommand implements Callable<Integer> {
               halt(service.awaitShutdown());
             },
             "node-shutdown");
+    MemoryLock.lock();
     service.start();
     Runtime.getRuntime().addShutdownHook(hook);
     int exitCode = service.awaitShutdown();

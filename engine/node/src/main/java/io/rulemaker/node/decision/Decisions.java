@@ -3,6 +3,7 @@ package io.rulemaker.node.decision;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
@@ -85,6 +86,7 @@ public final class Decisions implements AutoCloseable {
   public void start() throws CommandFailure {
     // Each new thread runs two programs to set its priority, which must not delay a failover.
     inputs.start();
+    compilations.after(0, ThreadPriority::setCompute);
 
     preloaded = userPolicies();
     String problem = runner.warmUp(preloaded).join();

@@ -1,6 +1,6 @@
 package io.rulemaker.node.runtime;
 
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.ConfigurationStore;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.membership.MemberInput;
@@ -24,7 +24,7 @@ public final class DiskWriter implements AutoCloseable {
   private final ConfigurationStore store;
   private final Consumer<MemberInput> reports;
   private final BlockingQueue<MemberOutput.Store> queue = new LinkedBlockingQueue<>();
-  private final Thread thread = new DaemonThread(this::write, "disk-writer").vital();
+  private final Thread thread = ThreadPriority.computeThread(this::write, "disk-writer").vital();
 
   /** Creates a writer that reports {@code Stored} or {@code StoreFailed} for each request. */
   public DiskWriter(ConfigurationStore store, Consumer<MemberInput> reports) {
