@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.cib.Limit;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ final class Compression {
   static final int MIN_BYTES = 256 << 10;
 
   /** The limit for a decompressed message, so that a small one cannot exhaust the memory. */
-  static final int MAX_BYTES = 64 << 20;
+  static final int MAX_BYTES = Limit.MESSAGE.bytes();
 
   /** The first byte of gzip data, with which JSON never begins. */
   private static final byte MAGIC = 0x1f;

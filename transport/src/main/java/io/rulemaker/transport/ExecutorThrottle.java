@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Message;
@@ -35,7 +36,7 @@ final class ExecutorThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorThrottle.class);
 
   /** The limit for an executor's queue, and for one of its messages after decompression. */
-  static final int MAX_BYTES = 8 << 20;
+  static final int MAX_BYTES = Limit.EXECUTOR_MESSAGE.bytes();
 
   static final int MAX_QUEUED_MESSAGES = 4_096;
 

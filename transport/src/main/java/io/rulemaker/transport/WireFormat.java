@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -98,7 +99,10 @@ public final class WireFormat {
     SimpleModule documents = new SimpleModule("documents");
     ElementCodec.addTo(documents);
     TYPES.forEach((name, type) -> documents.registerSubtypes(new NamedType(type, name)));
-    return JsonMapper.builder()
+    // A CIB is a single string, which may exceed Jackson's own limit.
+    StreamReadConstraints limits =
+        StreamReadConstraints.builder().maxStringLength(Limit.MESSAGE.bytes()).build();
+    return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
         // Write only the components of a record, not derived properties such as isEmpty().

@@ -58,6 +58,6 @@ class CompressionTest {
         assertThrows(
             IOException.class,
             () -> Compression.decompress(bomb.toByteArray(), Compression.MAX_BYTES));
-    assertEquals("it exceeds 64 MiB when decompressed", e.getMessage());
+    assertEquals("it exceeds 128 MiB when decompressed", e.getMessage());
   }
 }

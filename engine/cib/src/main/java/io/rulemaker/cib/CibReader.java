@@ -20,7 +20,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  */
 public final class CibReader {
   /** The maximum document size, in bytes after decompression. */
-  public static final long MAX_BYTES = 512L << 20;
+  public static final long MAX_BYTES = Limit.CIB_FILE.bytes();
 
   /** The maximum size of a single tag or text node, in bytes. */
   public static final long MAX_TAG_BYTES = 16L << 20;

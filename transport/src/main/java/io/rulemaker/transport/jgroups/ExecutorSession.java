@@ -1,5 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.common.DaemonThread;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -35,7 +36,7 @@ final class ExecutorSession implements FailureDetector.Peer {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorSession.class);
 
   /** The limit for one frame, and for the frames that the peer has not acknowledged. */
-  private static final int MAX_BYTES = 64 << 20;
+  private static final int MAX_BYTES = Limit.MESSAGE.bytes();
 
   private static final int CHUNK_BYTES = 16 << 10;
 

@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
@@ -50,7 +51,7 @@ import picocli.CommandLine.ParentCommand;
 public final class RestoreCommand implements Callable<Integer> {
 
   private static final int MAX_FILES = 10_000;
-  private static final int MAX_BYTES = 128 << 20;
+  private static final int MAX_BYTES = Limit.BACKUP.bytes();
 
   @Mixin private Output output;
   @ParentCommand private ClusterCommand cluster;

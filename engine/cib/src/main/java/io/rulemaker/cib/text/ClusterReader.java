@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.DisguisedLinks;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.AgentProviders;
 import io.rulemaker.cib.crmsh.CrmshLoader;
@@ -28,7 +29,7 @@ public final class ClusterReader {
   private static final int MAX_XML_PREFIX_BYTES = 4096;
 
   /** The maximum size of a crmsh configuration, in bytes. Larger input is rejected. */
-  private static final int MAX_TEXT_BYTES = 16 << 20;
+  private static final int MAX_TEXT_BYTES = Limit.CRM_TEXT.bytes();
 
   /** The cluster status to assume if the input has no status section. */
   public enum Status {

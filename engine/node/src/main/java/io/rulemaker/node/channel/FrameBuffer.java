@@ -1,9 +1,11 @@
 package io.rulemaker.node.channel;
 
+import io.rulemaker.cib.Limit;
 import java.io.ByteArrayOutputStream;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 
 /** Splits a byte stream into newline-terminated frames of limited length. Not thread-safe. */
@@ -12,6 +14,12 @@ final class FrameBuffer {
   private final Queue<byte[]> frames = new ArrayDeque<>();
   private long bufferedBytes;
   private ByteArrayOutputStream partial = new ByteArrayOutputStream();
+
+  private final Limit limit;
+
+  FrameBuffer(Limit limit) {
+    this.limit = limit;
+  }
 
   /** Returns a frame followed by its newline, ready to be written. */
   static ByteBuffer terminated(byte[] frame) {
@@ -29,8 +37,9 @@ final class FrameBuffer {
         end++;
       }
       int length = end - bytes.position();
-      if (partial.size() + length > LiveClient.FRAME_LIMIT_BYTES) {
-        throw new ProtocolException("frame longer than " + LiveClient.FRAME_LIMIT_BYTES + " bytes");
+      Optional<String> violation = limit.violation((long) partial.size() + length);
+      if (violation.isPresent()) {
+        throw new ProtocolException(violation.get());
       }
       byte[] part = new byte[length];
       bytes.get(part);

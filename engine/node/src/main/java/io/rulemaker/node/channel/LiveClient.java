@@ -1,5 +1,6 @@
 package io.rulemaker.node.channel;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.Envelope;
@@ -16,6 +17,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -29,8 +31,8 @@ public final class LiveClient implements AutoCloseable {
   /** The default reply timeout, long enough for a quorum of members to write a change to disk. */
   public static final long TIMEOUT_MS = 60_000;
 
-  /** The maximum size of a command or reply in bytes. */
-  public static final int FRAME_LIMIT_BYTES = 32 * 1024 * 1024;
+  /** The maximum size of a command in bytes. */
+  public static final int FRAME_LIMIT_BYTES = Limit.COMMAND.bytes();
 
   private static final int CHUNK_BYTES = 1 << 16;
 
@@ -38,7 +40,7 @@ public final class LiveClient implements AutoCloseable {
   private final SocketChannel channel;
   private final Selector selector;
   private final WireFormat wire = new WireFormat();
-  private final FrameBuffer frames = new FrameBuffer();
+  private final FrameBuffer frames = new FrameBuffer(Limit.MESSAGE);
   private long lastRequestNumber;
 
   private LiveClient(Path socket, SocketChannel channel, Selector selector) {
@@ -98,7 +100,12 @@ public final class LiveClient implements AutoCloseable {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     long number = ++lastRequestNumber;
     try {
-      send(wire.write(new Envelope("client", number, command)), deadlineNanos);
+      byte[] request = wire.write(new Envelope("client", number, command));
+      Optional<String> violation = Limit.COMMAND.violation(request.length);
+      if (violation.isPresent()) {
+        return new Reply.Refused(Reply.Kind.INVALID, violation.get());
+      }
+      send(request, deadlineNanos);
       while (true) {
         Envelope envelope = wire.read(receive(deadlineNanos)).orElse(null);
         if (envelope != null

@@ -1,5 +1,6 @@
 package io.rulemaker.node.channel;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.ThreadShortageException;
 import io.rulemaker.common.thread.ThreadPriority;
@@ -105,7 +106,7 @@ public final class LocalServer implements AutoCloseable {
 
     private final SocketChannel channel;
     private final Semaphore memory;
-    private final FrameBuffer frames = new FrameBuffer();
+    private final FrameBuffer frames = new FrameBuffer(Limit.COMMAND);
     private final DaemonThread thread = new DaemonThread(this::serve, "local-client");
 
     /** The reply to the current command; empty if the server is closing. */

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.node.channel.LiveClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -63,7 +64,7 @@ record Exchange(
   static final int MAX_BODY_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
   /** The size limit for all requests except commands, which may contain a whole configuration. */
-  static final int MAX_API_BODY_BYTES = 1 << 20;
+  static final int MAX_API_BODY_BYTES = Limit.HTTPS_REQUEST.bytes();
 
   private static final long MEMORY_TIMEOUT_SECONDS = 5;
   private static final long BODY_TIMEOUT_SECONDS = 20;

@@ -15,6 +15,7 @@ import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
@@ -36,6 +37,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -132,6 +134,10 @@ public final class RemoteMember implements LiveConnection {
   }
 
   private byte[] post(byte[] request) throws IOException {
+    Optional<String> violation = Limit.COMMAND.violation(request.length);
+    if (violation.isPresent()) {
+      throw new IOException(violation.get());
+    }
     HttpsURLConnection connection = (HttpsURLConnection) url.openConnection();
     connection.setSSLSocketFactory(trust.getSocketFactory());
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
@@ -151,8 +157,8 @@ public final class RemoteMember implements LiveConnection {
       throw rejection(status, connection);
     }
     try (InputStream in = connection.getInputStream()) {
-      byte[] response = in.readNBytes(LiveClient.FRAME_LIMIT_BYTES + 1);
-      if (response.length > LiveClient.FRAME_LIMIT_BYTES) {
+      byte[] response = in.readNBytes(Limit.MESSAGE.bytes() + 1);
+      if (response.length > Limit.MESSAGE.bytes()) {
         throw new IOException("the response is too large");
       }
       return response;

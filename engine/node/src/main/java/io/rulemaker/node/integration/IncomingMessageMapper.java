@@ -3,6 +3,7 @@ package io.rulemaker.node.integration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.status.NodeState;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
  */
 public record IncomingMessageMapper(Integration integration, Collection<String> nodes) {
   /** The maximum size of a message, in characters. */
-  private static final int MAX_MESSAGE_LENGTH = 1 << 20;
+  private static final int MAX_MESSAGE_LENGTH = Limit.INTEGRATION_MESSAGE.bytes();
 
   /** The maximum number of attributes that one integration can set on one node. */
   private static final int MAX_ATTRIBUTES = 100;

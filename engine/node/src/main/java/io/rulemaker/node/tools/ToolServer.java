@@ -1,5 +1,6 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.ThreadShortageException;
 import io.rulemaker.common.thread.FixedPool;
@@ -43,7 +44,7 @@ public final class ToolServer implements AutoCloseable {
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
   /** The limit on the total input size of all concurrent calls by one non-root user. */
-  private static final int USER_INPUT_BYTES = 4 << 20;
+  private static final int USER_INPUT_BYTES = Limit.USER_TOOL_INPUT.bytes();
 
   private static final int CHECKS_PER_TIMEOUT = 20;
 

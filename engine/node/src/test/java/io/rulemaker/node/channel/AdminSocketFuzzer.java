@@ -1,6 +1,7 @@
 package io.rulemaker.node.channel;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.transport.WireFormat;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -11,7 +12,7 @@ class AdminSocketFuzzer {
 
   @FuzzTest(maxDuration = "10m")
   void stream(byte[] data) {
-    FrameBuffer frames = new FrameBuffer();
+    FrameBuffer frames = new FrameBuffer(Limit.COMMAND);
     int half = data.length / 2;
     try {
       frames.append(ByteBuffer.wrap(data, 0, half));
