@@ -16,6 +16,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.rules.PolicyFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -186,6 +187,9 @@ public final class ChangeContext {
         }
         return;
       }
+      if (before != null && !connection.isOffline()) {
+        requireWithinLimits(before, edit.result());
+      }
       IntegrityCheck.require(state::cib, edit.result());
       if (validation == Validation.FULL) {
         validate(state, edit.result(), attempt == 1);
@@ -218,6 +222,14 @@ public final class ChangeContext {
             ExpectedState.by(before, edit.result(), edit.tree().named()));
       }
       return;
+    }
+  }
+
+  /** The leader checks this too, but only after the validation, which is slow at that size. */
+  private static void requireWithinLimits(Element before, Element after) {
+    String violation = SizeLimits.violation(before, after).orElse(null);
+    if (violation != null) {
+      throw INVALID_CONFIGURATION.exception("Nothing was changed: %s.", violation);
     }
   }
 

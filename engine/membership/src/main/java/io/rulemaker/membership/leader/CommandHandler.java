@@ -7,6 +7,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
+import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
@@ -52,7 +53,10 @@ public record CommandHandler(
               "node '" + node + "' is not in this cluster; 'rulemaker status' lists the nodes"));
       return;
     }
-    if (command instanceof Command.ChangeConfiguration change) {
+    String violation = SizeLimits.violation(control.cib(), command.event()).orElse(null);
+    if (violation != null) {
+      client.accept(invalid(violation));
+    } else if (command instanceof Command.ChangeConfiguration change) {
       replication.request(change, null, client);
     } else if (command instanceof Command.ConfirmChange) {
       replication.confirm(client);

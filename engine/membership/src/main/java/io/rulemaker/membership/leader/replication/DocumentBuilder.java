@@ -15,6 +15,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
+import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.registry.QuorumFiles;
@@ -97,7 +98,8 @@ record DocumentBuilder(
     writeConfiguration(change, version);
     return change.client == null
         ? Optional.empty()
-        : CibValidator.problem(change.cib())
+        : SizeLimits.violation(active.child("configuration"), change.cib().child("configuration"))
+            .or(() -> CibValidator.problem(change.cib()))
             .or(() -> newTimeoutError(change.cib(), active))
             .or(() -> newQuorumError(change.cib(), active))
             .or(() -> deletions.problem(active, change.cib()))
