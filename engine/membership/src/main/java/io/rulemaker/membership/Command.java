@@ -85,6 +85,9 @@ public sealed interface Command extends Message {
    * @param forced whether the change overrides the validation of the admin API. The cluster's own
    *     checks still apply.
    * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
+   * @param base the expected version's {@code configuration}, as the client has read it. If that is
+   *     outdated, the leader applies the differences from it to the current version, unless they
+   *     conflict. Null if the change depends on the whole configuration.
    */
   record ChangeConfiguration(
       @Nullable String expected,
@@ -96,7 +99,8 @@ public sealed interface Command extends Message {
       long undoAfterMs,
       @Nullable String written,
       boolean forced,
-      long adminEpoch)
+      long adminEpoch,
+      @Nullable Element base)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
     public static final long REVERTS_UNCONFIRMED = -1;
@@ -121,7 +125,8 @@ public sealed interface Command extends Message {
     /** Creates a permanent change. */
     public ChangeConfiguration(
         @Nullable String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, null, ChangePurpose.EDIT, 0, null, false, 0);
+      this(
+          expected, configuration, what, origin, null, ChangePurpose.EDIT, 0, null, false, 0, null);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
@@ -131,13 +136,39 @@ public sealed interface Command extends Message {
       String written = cib.get(CibVersion.WRITTEN);
       ChangePurpose edit = ChangePurpose.EDIT;
       return new ChangeConfiguration(
-          expected, configuration, what, origin, null, edit, undoAfterMs, written, false, 0);
+          expected, configuration, what, origin, null, edit, undoAfterMs, written, false, 0, null);
     }
 
     /** Returns a copy with the given {@code forced} flag and minimum admin epoch. */
     public ChangeConfiguration withOverrides(boolean force, long min) {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, user, purpose, undoAfterMs, written, force, min);
+          expected,
+          configuration,
+          what,
+          origin,
+          user,
+          purpose,
+          undoAfterMs,
+          written,
+          force,
+          min,
+          base);
+    }
+
+    /** Returns a copy that the leader may merge with concurrent changes. */
+    public ChangeConfiguration basedOn(Element read) {
+      return new ChangeConfiguration(
+          expected,
+          configuration,
+          what,
+          origin,
+          user,
+          purpose,
+          undoAfterMs,
+          written,
+          forced,
+          adminEpoch,
+          read);
     }
 
     public ChangeConfiguration by(@Nullable String who, ChangePurpose why) {
@@ -159,7 +190,17 @@ public sealed interface Command extends Message {
 
     private ChangeConfiguration from(String tool, @Nullable String who, ChangePurpose why) {
       return new ChangeConfiguration(
-          expected, configuration, what, tool, who, why, undoAfterMs, written, forced, adminEpoch);
+          expected,
+          configuration,
+          what,
+          tool,
+          who,
+          why,
+          undoAfterMs,
+          written,
+          forced,
+          adminEpoch,
+          base);
     }
 
     static String line(String text, String field) {

@@ -111,7 +111,17 @@ class ConfigurationTest {
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trialCommand =
         new Command.ChangeConfiguration(
-            before, changed, "a trial", "the test", null, ChangePurpose.EDIT, 600, null, false, 0);
+            before,
+            changed,
+            "a trial",
+            "the test",
+            null,
+            ChangePurpose.EDIT,
+            600,
+            null,
+            false,
+            0,
+            null);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
     assertInstanceOf(
         Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");

@@ -2,6 +2,7 @@ package io.rulemaker.membership.configuration;
 
 import static java.util.Objects.requireNonNull;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -129,6 +130,16 @@ public final class Access {
     Element configuration = after.child("configuration");
     configuration.detach();
     return configuration;
+  }
+
+  /** Returns the configuration as the user can read it; empty if no ACLs restrict the user. */
+  Optional<Element> restrictedView() {
+    if (acls == null) {
+      return Optional.empty();
+    }
+    Element view = acls.readable(cib).orElse(new Element("cib")).getOrCreateChild("configuration");
+    CibDocument.REQUIRED_SECTIONS.forEach(view::getOrCreateChild);
+    return Optional.of(view);
   }
 
   /** Returns the part of the CIB that a command changes; empty if no ACL can permit the command. */

@@ -27,6 +27,9 @@ final class ConfigurationChange {
   /** The version that the change is based on; see {@link Command.ChangeConfiguration#expected}. */
   @Nullable String expected;
 
+  /** See {@link Command.ChangeConfiguration#base}. */
+  @Nullable Element base;
+
   /** Receives the reply; null if there is no client, or the client has already been answered. */
   @Nullable Consumer<Reply> client;
 
@@ -82,6 +85,7 @@ final class ConfigurationChange {
     this.purpose = command.purpose();
     this.expected = command.expected();
     this.written = command.written();
+    this.base = command.base();
     this.undoAfterMs = command.undoAfterMs();
     this.adminEpoch = command.adminEpoch();
 

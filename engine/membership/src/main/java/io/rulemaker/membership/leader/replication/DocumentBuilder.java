@@ -15,6 +15,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
+import io.rulemaker.membership.configuration.Rebase;
 import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
@@ -46,9 +47,19 @@ record DocumentBuilder(
   Optional<Reply> build(ConfigurationChange change, Element active) {
     CibVersion version = CibVersion.of(active);
     String written = active.get(CibVersion.WRITTEN);
-    if (change.expected != null
-        && (!change.expected.equals(version.configuration())
-            || (change.written != null && !change.written.equals(written)))) {
+    boolean outdated =
+        change.expected != null
+            && (!change.expected.equals(version.configuration())
+                || (change.written != null && !change.written.equals(written)));
+    if (outdated && change.base != null) {
+      try {
+        change.configuration =
+            new Rebase(active, change.requester, self.wallMs())
+                .apply(change.base, requireNonNull(change.configuration));
+      } catch (Rebase.RefusedException e) {
+        return Optional.of(e.reply());
+      }
+    } else if (outdated) {
       String base = change.expected + (change.written == null ? "" : " of " + change.written);
       return refused(
           Kind.CONFLICT,

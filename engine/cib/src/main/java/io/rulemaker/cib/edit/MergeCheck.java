@@ -1,0 +1,117 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationMerge.ConflictException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the errors that only the combination of two valid changes has: a duplicate ID, a reference
+ * to a deleted object, or a cycle of constraints.
+ */
+record MergeCheck(Element base, Element edited, Element current, Element merged) {
+  void run() throws ConflictException {
+    Map<String, Integer> mine = ids(edited);
+    Map<String, Integer> theirs = ids(current);
+    for (Map.Entry<String, Integer> id : ids(merged).entrySet()) {
+      String name = id.getKey();
+      if (id.getValue() > Math.max(mine.getOrDefault(name, 0), theirs.getOrDefault(name, 0))) {
+        throw new ConflictException("another client has also used the ID '" + name + "'");
+      }
+    }
+    requireNoNewReferences(edited, mine.keySet());
+    requireNoNewReferences(current, theirs.keySet());
+    requireNoCycle("rsc_order", "first", "then");
+    requireNoCycle("rsc_colocation", "rsc", "with-rsc");
+  }
+
+  private static Map<String, Integer> ids(Element configuration) {
+    Map<String, Integer> ids = new HashMap<>();
+    configuration
+        .findAll(element -> element.has("id") && !isReference(element))
+        .forEach(element -> ids.merge(element.id(), 1, Integer::sum));
+    return ids;
+  }
+
+  /** Returns whether the {@code id} of an element names another one. */
+  private static boolean isReference(Element element) {
+    return element.is("resource_ref") || element.is("obj_ref") || element.is("role");
+  }
+
+  private void requireNoNewReferences(Element side, Set<String> remaining)
+      throws ConflictException {
+    Set<String> deleted = new HashSet<>(ids(base).keySet());
+    deleted.removeAll(remaining);
+    if (references(merged, deleted) > references(side, deleted)) {
+      throw new ConflictException("one change refers to an object that the other deletes");
+    }
+  }
+
+  private static int references(Element element, Set<String> ids) {
+    int count = 0;
+    for (int i = 0; i < element.attributeCount(); i++) {
+      String name = element.attributeName(i);
+      String value = element.attributeValue(i);
+      boolean refers = name.equals("id") ? isReference(element) : !name.equals("name");
+      List<String> targets = name.equals("devices") ? List.of(value.split(",")) : List.of(value);
+      count += refers && targets.stream().anyMatch(ids::contains) ? 1 : 0;
+    }
+    return count + element.children().stream().mapToInt(child -> references(child, ids)).sum();
+  }
+
+  /** Treats a group or clone as one resource, which can only add cycles. */
+  private void requireNoCycle(String tag, String from, String to) throws ConflictException {
+    Map<String, Set<String>> all = edges(merged, tag, from, to);
+    if (!all.equals(edges(edited, tag, from, to))
+        && !all.equals(edges(current, tag, from, to))
+        && hasCycle(all)) {
+      throw new ConflictException("the <" + tag + "> constraints of both changes form a cycle");
+    }
+  }
+
+  private static Map<String, Set<String>> edges(
+      Element configuration, String tag, String from, String to) {
+    Map<String, String> tops = new HashMap<>();
+    for (Element top : configuration.childrenOf("resources")) {
+      top.walk(part -> tops.put(part.get("id", ""), top.get("id", "")));
+    }
+    Map<String, Set<String>> edges = new HashMap<>();
+    for (Element constraint : configuration.childrenOf("constraints", tag)) {
+      List<String> chain =
+          (constraint.has(from)
+                  ? Stream.of(constraint.get(from), constraint.get(to, ""))
+                  : constraint.descendants("resource_ref").stream().map(ref -> ref.get("id", "")))
+              .map(id -> tops.getOrDefault(id, id))
+              .distinct()
+              .toList();
+      for (int i = 1; i < chain.size(); i++) {
+        edges.computeIfAbsent(chain.get(i - 1), any -> new HashSet<>()).add(chain.get(i));
+      }
+    }
+    return edges;
+  }
+
+  /** Removes resources without predecessors until only cycles remain. */
+  private static boolean hasCycle(Map<String, Set<String>> edges) {
+    Map<String, Integer> predecessors = new HashMap<>();
+    edges
+        .values()
+        .forEach(targets -> targets.forEach(id -> predecessors.merge(id, 1, Integer::sum)));
+    Deque<String> free = new ArrayDeque<>(edges.keySet());
+    free.removeIf(predecessors::containsKey);
+    while (!free.isEmpty()) {
+      for (String next : edges.getOrDefault(free.remove(), Set.of())) {
+        if (predecessors.merge(next, -1, Integer::sum) == 0) {
+          free.add(next);
+        }
+      }
+    }
+    return predecessors.values().stream().anyMatch(count -> count > 0);
+  }
+}
