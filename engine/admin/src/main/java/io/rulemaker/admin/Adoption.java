@@ -82,11 +82,13 @@ public final class Adoption {
   /** Enables maintenance mode, disables fencing, and waits until both have taken effect. */
   public static Change freeze() {
     return context ->
-        context.editAndAwait(
-            (edit, state) -> {
-              freeze(edit);
-              return "Froze the cluster for the handover";
-            });
+        context
+            .dependOnWholeConfiguration()
+            .editAndAwait(
+                (edit, state) -> {
+                  freeze(edit);
+                  return "Froze the cluster for the handover";
+                });
   }
 
   /**
@@ -193,11 +195,13 @@ public final class Adoption {
       List<String> moved = moved(former, () -> context.state().cib(), seconds);
       requireNone(context, "Resources have moved", moved, force);
       requireNone(context, "The cluster would take actions", actions(context.state().cib()), force);
-      context.edit(
-          (edit, state) -> {
-            unfreeze(edit);
-            return "Resumed managing resources after the handover";
-          });
+      context
+          .dependOnWholeConfiguration()
+          .edit(
+              (edit, state) -> {
+                unfreeze(edit);
+                return "Resumed managing resources after the handover";
+              });
     };
   }
 

@@ -195,24 +195,26 @@ public final class DocumentChanges {
    */
   static Change replaceWith(String description, Replacement replacement) {
     return context ->
-        context.edit(
-            (edit, state) -> {
-              int resources = edit.result().childrenOf("resources").size();
-              Element created = replacement.create(state);
-              edit.result().removeChildren(child -> true);
-              created.children().forEach(section -> edit.result().add(section.copy()));
-              ConsoleSettings.keep(state.cib().child("configuration"), edit.result());
-              if (resources > 0
-                  && edit.result().childrenOf("resources").isEmpty()
-                  && !context.options().force()
-                  && !context.options().dryRun()) {
-                throw INVALID_CONFIGURATION.exception(
-                    "This would stop and remove all %s resources, so nothing was changed. Use"
-                        + " --force to apply the change anyway.",
-                    resources);
-              }
-              return description;
-            });
+        context
+            .dependOnWholeConfiguration()
+            .edit(
+                (edit, state) -> {
+                  int resources = edit.result().childrenOf("resources").size();
+                  Element created = replacement.create(state);
+                  edit.result().removeChildren(child -> true);
+                  created.children().forEach(section -> edit.result().add(section.copy()));
+                  ConsoleSettings.keep(state.cib().child("configuration"), edit.result());
+                  if (resources > 0
+                      && edit.result().childrenOf("resources").isEmpty()
+                      && !context.options().force()
+                      && !context.options().dryRun()) {
+                    throw INVALID_CONFIGURATION.exception(
+                        "This would stop and remove all %s resources, so nothing was changed. Use"
+                            + " --force to apply the change anyway.",
+                        resources);
+                  }
+                  return description;
+                });
   }
 
   /**

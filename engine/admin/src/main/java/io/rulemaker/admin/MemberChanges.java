@@ -162,11 +162,13 @@ public final class MemberChanges {
 
   private static void deleteConfiguration(ChangeContext context, String node) throws EditException {
     if (Cibs.nodeNames(context.state().cib()).contains(node)) {
-      context.edit(
-          (edit, current) -> {
-            edit.deleteNode(node);
-            return "Deleted the configuration of " + node;
-          });
+      context
+          .dependOnWholeConfiguration()
+          .edit(
+              (edit, current) -> {
+                edit.deleteNode(node);
+                return "Deleted the configuration of " + node;
+              });
     }
   }
 
@@ -199,11 +201,13 @@ public final class MemberChanges {
   public static Change addWitness(IntFunction<String> lookUp) {
     return context -> {
       String witness = lookUp.apply(requireAllConnected(context.state()));
-      context.edit(
-          (edit, state) -> {
-            edit.property(WITNESS_PROPERTY, witness);
-            return "Set the witness to " + witness;
-          });
+      context
+          .dependOnWholeConfiguration()
+          .edit(
+              (edit, state) -> {
+                edit.property(WITNESS_PROPERTY, witness);
+                return "Set the witness to " + witness;
+              });
       if (context.options().dryRun()) {
         return;
       }
@@ -223,11 +227,13 @@ public final class MemberChanges {
       requireAllConnected(context.state());
       context.note(
           "Without a witness, two members cannot use watchdog fencing and need fence devices.");
-      context.edit(
-          (edit, state) -> {
-            edit.property(WITNESS_PROPERTY, null);
-            return "Removed the witness";
-          });
+      context
+          .dependOnWholeConfiguration()
+          .edit(
+              (edit, state) -> {
+                edit.property(WITNESS_PROPERTY, null);
+                return "Removed the witness";
+              });
     };
   }
 

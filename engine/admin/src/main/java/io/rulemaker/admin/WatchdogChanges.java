@@ -73,12 +73,12 @@ public final class WatchdogChanges {
             return "Enabled watchdog fencing";
           };
       if (context.options().dryRun()) {
-        context.edit(last);
+        context.dependOnWholeConfiguration().edit(last);
         return;
       }
       try {
         arm(context, members, timeoutMs);
-        context.edit(last);
+        context.dependOnWholeConfiguration().edit(last);
       } catch (AdminException e) {
         set(
             context,
@@ -100,11 +100,13 @@ public final class WatchdogChanges {
   /** Disables watchdog fencing. Each member disarms its device once no node relies on it. */
   public static Change disable() {
     return context -> {
-      context.edit(
-          (edit, state) -> {
-            edit.property(PROPERTY, "0").property(DEVICE_PROPERTY, "0");
-            return "Disabled watchdog fencing";
-          });
+      context
+          .dependOnWholeConfiguration()
+          .edit(
+              (edit, state) -> {
+                edit.property(PROPERTY, "0").property(DEVICE_PROPERTY, "0");
+                return "Disabled watchdog fencing";
+              });
       warnIfDevicesAreUnverified(context);
       if (!context.options().dryRun()
           && !ConvergenceWaiter.poll(TIMEOUT_SECONDS, () -> armed(context).isEmpty())) {
@@ -209,11 +211,13 @@ public final class WatchdogChanges {
   private static void set(ChangeContext context, String timeout, String wait, String description)
       throws EditException {
     // While watchdog fencing is suspended, the cluster may have no means of fencing.
-    context.editUnvalidated(
-        (edit, state) -> {
-          edit.property(DEVICE_PROPERTY, timeout).property(PROPERTY, wait);
-          return description;
-        });
+    context
+        .dependOnWholeConfiguration()
+        .editUnvalidated(
+            (edit, state) -> {
+              edit.property(DEVICE_PROPERTY, timeout).property(PROPERTY, wait);
+              return description;
+            });
   }
 
   /** Waits until the leader can fence every member. */

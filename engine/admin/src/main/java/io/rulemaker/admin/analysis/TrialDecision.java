@@ -7,6 +7,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
+import io.rulemaker.membership.configuration.Rebase;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
  *
  * @param cib the current CIB
  * @param requester the user whose ACLs apply; null if none do
+ * @param base the outdated configuration on which the proposed one is based; null if it is current
  */
-public record TrialDecision(Element cib, Element configuration, Command.OnBehalfOf requester)
+public record TrialDecision(
+    Element cib, Element configuration, Command.OnBehalfOf requester, Element base)
     implements Analysis<Reply> {
   /** By how many characters a change to parameters can enlarge the CIB without a trial. */
   private static final int MAX_UNTESTED_GROWTH = 4_096;
@@ -85,12 +88,18 @@ public record TrialDecision(Element cib, Element configuration, Command.OnBehalf
     long now = Cibs.nowSeconds();
     Element proposed;
     try {
+      Element requested =
+          base == null
+              ? configuration
+              : new Rebase(cib, requester, now * 1000).apply(base, configuration);
       proposed =
           Cibs.with(
               cib,
               requester == null
-                  ? configuration
-                  : new Access(requester, cib, now * 1000).authorize(configuration));
+                  ? requested
+                  : new Access(requester, cib, now * 1000).authorize(requested));
+    } catch (Rebase.RefusedException e) {
+      return e.reply();
     } catch (Access.CommandDeniedException e) {
       return e.reply();
     }

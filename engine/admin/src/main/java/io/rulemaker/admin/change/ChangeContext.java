@@ -19,6 +19,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.rules.PolicyFailure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +55,10 @@ public final class ChangeContext {
   private boolean submittedSinceLastWait;
   private boolean predictsSurvivability;
   private boolean checksSchema;
+  private boolean dependsOnWholeConfiguration;
+
+  /** Whether other changes may lie between an edit and the version that it has read. */
+  private boolean merged;
 
   /** The {@code admin_epoch} that the current edit has requested; null if none. */
   private Long requestedAdminEpoch;
@@ -110,7 +115,7 @@ public final class ChangeContext {
         List.copyOf(messages),
         List.copyOf(warnings),
         prediction,
-        options.dryRun() ? null : undo);
+        options.dryRun() || merged ? null : undo);
   }
 
   /**
@@ -168,8 +173,9 @@ public final class ChangeContext {
   }
 
   /**
-   * Applies and commits an edit. After a version conflict, retries on the new version so that
-   * neither change is lost.
+   * Applies and commits an edit. After a version conflict, repeats it on the new version, and lets
+   * the leader merge it with further independent changes. The first attempt does not, because
+   * sending its base would double the size of every change.
    */
   private void update(Change.Edit change, Validation validation, boolean await)
       throws EditException {
@@ -197,18 +203,24 @@ public final class ChangeContext {
         new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
       }
       String origin = "rulemaker on " + state.node();
-      Command command =
+      Command.ChangeConfiguration command =
           Command.ChangeConfiguration.of(
                   state.cib(), edit.result(), description, origin, options.undoAfterMs())
               .by(caller.name(), caller.agent() ? ChangePurpose.AUTOMATIC : purpose)
               .withOverrides(
                   options.force() || validation != Validation.FULL,
                   requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
-      Reply reply = connection.ask(command);
+      boolean mergeable =
+          attempt > 1
+              && before != null
+              && !dependsOnWholeConfiguration
+              && requestedAdminEpoch == null;
+      Reply reply = connection.ask(mergeable ? command.basedOn(before) : command);
       if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
         continue;
       }
       accept(reply, description);
+      merged |= mergeable && undo == null;
       RemovedRules.between(before, edit.result()).forEach(removed -> warn(removed.warning()));
       undoWith(new ChangeResult.Undo(version.configuration(), null, null));
       if (options.undoAfterMs() > 0 && !options.dryRun()) {
@@ -217,8 +229,9 @@ public final class ChangeContext {
                 .formatted(options.undoAfterMs() / 1000));
       }
       if (await) {
+        CibVersion earliest = version.afterConfigurationChange();
         await(
-            version.afterConfigurationChange(),
+            mergeable ? Collections.max(List.of(earliest, CibVersion.of(state().cib()))) : earliest,
             ExpectedState.by(before, edit.result(), edit.tree().named()));
       }
       return;
@@ -261,6 +274,15 @@ public final class ChangeContext {
    */
   public void requestNewVersion(long adminEpoch) {
     requestedAdminEpoch = adminEpoch;
+  }
+
+  /**
+   * Keeps the following edits from being merged with concurrent changes, because they depend on
+   * parts of the configuration that they do not change. After a conflict, they are repeated.
+   */
+  public ChangeContext dependOnWholeConfiguration() {
+    dependsOnWholeConfiguration = true;
+    return this;
   }
 
   /** Sets the purpose of the following edits. */

@@ -161,7 +161,7 @@ record ChangeValidator(
    */
   private boolean isCheap(Element configuration) {
     return configuration.findAll(ChangeValidator::selectsManyResources).isEmpty()
-        && !new TrialDecision(state.cib(), configuration, null).isNeeded();
+        && !new TrialDecision(state.cib(), configuration, null, null).isNeeded();
   }
 
   private static boolean selectsManyResources(Element element) {

@@ -14,10 +14,10 @@ class TrialDecisionTest {
     Element cib = new Element("cib");
     Element changed = cib.getOrCreateChild("configuration").copy();
     Element policy = changed.getOrCreateChild("policies").add("policy", "site.drl");
-    assertFalse(new TrialDecision(cib, changed, null).isNeeded());
+    assertFalse(new TrialDecision(cib, changed, null, null).isNeeded());
 
     policy.add("tags", "hidden");
-    assertTrue(new TrialDecision(cib, changed, null).isNeeded());
+    assertTrue(new TrialDecision(cib, changed, null, null).isNeeded());
   }
 
   @Test
@@ -72,6 +72,6 @@ class TrialDecisionTest {
   private static boolean isNeeded(Element cib, String owner, String tag, Consumer<Element> fill) {
     Element changed = cib.child("configuration").copy();
     fill.accept(changed.descendants(owner).get(0).add(tag, "a-set"));
-    return new TrialDecision(cib, changed, null).isNeeded();
+    return new TrialDecision(cib, changed, null, null).isNeeded();
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.node.request;
 import io.rulemaker.admin.analysis.TrialDecision;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.membership.Command;
@@ -54,15 +55,27 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
 
   private void handle(Command command, Reply.State before, Consumer<Reply> callback) {
     ChangeConfiguration change = (ChangeConfiguration) unwrap(command);
-    Element configuration = change.configuration();
     OnBehalfOf user = command instanceof OnBehalfOf wrapper ? wrapper : null;
+    CibVersion version = CibVersion.of(before.cib());
+    boolean outdated =
+        change.expected() != null && !change.expected().equals(version.configuration());
     CompletableFuture.completedFuture(before.cib())
-        .thenCompose(cib -> trial(new TrialDecision(cib, configuration, user)))
+        .thenCompose(
+            cib ->
+                trial(
+                    new TrialDecision(
+                        cib, change.configuration(), user, outdated ? change.base() : null)))
         .whenComplete(
             (rejection, wrapped) -> {
               Throwable failure =
                   wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
-              if (failure == null && rejection instanceof Reply.Refused) {
+              if (failure == null && outdated && change.base() == null && rejection != null) {
+                // The trial has mistaken the changes of others for the user's.
+                callback.accept(
+                    new Reply.Refused(
+                        Reply.Kind.CONFLICT,
+                        "the configuration was changed concurrently; read it and try again"));
+              } else if (failure == null && rejection instanceof Reply.Refused) {
                 callback.accept(rejection);
               } else if (failure == null) {
                 member.ask(command, callback);

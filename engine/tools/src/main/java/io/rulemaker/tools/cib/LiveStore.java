@@ -64,6 +64,7 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
   @Override
   public void replace(Element replacement) {
     configure(
+        /* versioned= */ true,
         cib -> {
           requireCurrent(replacement, cib);
           Element changed = replacement.copy();
@@ -91,6 +92,7 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
       throw unsupported("A patch in format 1");
     }
     configure(
+        patch.diff().child("version") != null,
         cib -> {
           patch.requireApplicableTo(CibVersion.of(cib), BY_CONFIGURATION);
           Element changed = cib.copy();
@@ -99,14 +101,23 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
         });
   }
 
+  private void configure(Edit edit) {
+    configure(/* versioned= */ false, edit);
+  }
+
   /**
    * Commits an edited CIB. The edit must not change its argument. Transient attributes are set
    * before the configuration changes and removed afterwards, so that an attribute such as {@code
    * standby} stays in effect while it moves between the two.
+   *
+   * @param versioned whether the input names the version on which it is based
    */
-  private void configure(Edit edit) {
+  private void configure(boolean versioned, Edit edit) {
     admin.apply(
         context -> {
+          if (versioned) {
+            context.dependOnWholeConfiguration();
+          }
           List<AttributeChanged> removals = new ArrayList<>();
           context.editAsStep(
               (draft, state) -> {
