@@ -30,6 +30,7 @@ public final class DeviceFencer {
   private final DeviceSequence sequence;
   private final Unfencer unfencer;
   private final FenceRaceGuard race;
+  private final PowerStatus power;
   private final TaskTimer timers;
 
   /**
@@ -49,6 +50,7 @@ public final class DeviceFencer {
     this.sequence = new DeviceSequence(actions, timers, random);
     this.unfencer = new Unfencer(actions, targets);
     this.race = new FenceRaceGuard(actions, targets, timers);
+    this.power = new PowerStatus(actions);
     this.timers = timers;
   }
 
@@ -61,9 +63,17 @@ public final class DeviceFencer {
    */
   public void fence(
       FencingRequest request, CompletionStage<?> rejoined, Consumer<FencingResult> whenDone) {
-    fence(configuration.get(), request, rejoined)
+    fence(
+            configuration.get(),
+            power.wasJustOff(request.target()) ? request.withoutDelays() : request,
+            rejoined)
         .exceptionally(DeviceFencer::internalFailure)
         .thenAccept(whenDone);
+  }
+
+  /** Returns whether the devices report within a timeout, in ms, that a node is off. */
+  CompletableFuture<Boolean> isOff(String node, long timeoutMs) {
+    return power.isOff(configuration.get(), node, timeoutMs);
   }
 
   /** Fences a node with the devices of a proposed CIB that has not been stored yet. */
@@ -90,13 +100,18 @@ public final class DeviceFencer {
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
+    // The target's watchdog runs down while the devices are being tried.
+    CompletableFuture<Void> reset = new CompletableFuture<>();
+    if (request.watchdogMs() > 0) {
+      timers.after(request.watchdogMs(), () -> reset.complete(null));
+    }
     return race.whenDue(
         configured,
         request,
         rejoined,
         () ->
             tryUntilSuccess(configured, List.of(), request)
-                .thenCompose(result -> fallBackToWatchdog(request, result, rejoined)));
+                .thenCompose(result -> fallBackToWatchdog(request, result, reset, rejoined)));
   }
 
   /**
@@ -112,9 +127,9 @@ public final class DeviceFencer {
     }
     return tryUntilSuccess(configured, required, request)
         .thenCompose(
-            power ->
+            switched ->
                 required.isEmpty()
-                    ? completedFuture(power)
+                    ? completedFuture(switched)
                     : unfencer.unfence(configured, required, request));
   }
 
@@ -238,21 +253,24 @@ public final class DeviceFencer {
    * to reset it, reports success after the watchdog timeout (L-32).
    */
   private CompletableFuture<FencingResult> fallBackToWatchdog(
-      FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {
+      FencingRequest request,
+      FencingResult result,
+      CompletionStage<?> reset,
+      CompletionStage<?> rejoined) {
     if (result.succeeded() || request.watchdogMs() == 0) {
       return completedFuture(result);
     }
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
-    timers.after(
-        request.watchdogMs(),
-        () ->
-            answer.complete(
-                new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
+
     String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
         () ->
             answer.complete(
                 new FencingResult(Outcome.CANCELED, reason, FencingResult.WATCHDOG).after(result)));
+    reset.thenRun(
+        () ->
+            answer.complete(
+                new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
     return answer;
   }
 }

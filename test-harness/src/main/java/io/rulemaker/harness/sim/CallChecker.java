@@ -40,6 +40,7 @@ final class CallChecker implements Watcher {
   private final Map<Instance, Long> lost = new HashMap<>();
 
   private final Set<Instance> departing = new HashSet<>();
+
   private final Map<Service, Long> startCalledMs = new HashMap<>();
   private final Map<Service, Long> activatedMs = new HashMap<>();
 
@@ -109,20 +110,24 @@ final class CallChecker implements Watcher {
   public void ended(String node, OperationRequest request, OperationResult result) {
     model
         .find(request.resource())
-        .ifPresent(
-            service ->
-                ended(new Instance(service, node), request, result.exitCode() == ExitCode.OK));
+        .ifPresent(service -> ended(new Instance(service, node), request, result));
   }
 
-  private void ended(Instance instance, OperationRequest request, boolean succeeded) {
+  private void ended(Instance instance, OperationRequest request, OperationResult result) {
+    boolean succeeded = result.exitCode() == ExitCode.OK;
     Service service = instance.service;
     if (request.is(Task.MIGRATE_TO)) {
       departing.remove(instance);
     } else if (request.probes()) {
       learnOfLoss(instance::equals);
+      if (result.exitCode() == ExitCode.NOT_RUNNING
+          && departing.stream().noneMatch(each -> each.service.equals(service))) {
+        active.remove(instance); // A migration has ended before the guest arrived.
+      }
     } else if (succeeded && request.is(Task.STOP)) {
       active.remove(instance);
     } else if (succeeded && request.is(Task.MIGRATE_FROM)) {
+      active.add(instance);
       usable.add(instance);
     } else if (succeeded
         && request.is(service.type() == Type.PROMOTABLE ? Task.PROMOTE : Task.START)

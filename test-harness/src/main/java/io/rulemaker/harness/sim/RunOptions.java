@@ -9,9 +9,11 @@ import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.FenceLatency;
 import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.StatusFault;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -55,6 +57,11 @@ final class RunOptions {
         values.putIfAbsent(RunOption.STONITH_WATCHDOG_TIMEOUT, "-1");
       }
     }
+    if (shape.watchdogs()) {
+      values.putIfAbsent(RunOption.STONITH_WATCHDOG_TIMEOUT, "-1");
+      values.remove(RunOption.STONITH_ENABLED);
+    }
+    keepIf(shape.powerQueries(), RunOption.PCMK_OFF_DETECTION);
     if (shape.executors()) {
       values.putIfAbsent(
           RunOption.EXECUTORS, random("executors").pick(RunOption.EXECUTORS.choices()));
@@ -89,6 +96,7 @@ final class RunOptions {
     values
         .keySet()
         .removeIf(option -> option.scope == RunOption.Scope.DEVICE && !has(RunOption.FENCE_DEVICE));
+    keepIf(has(RunOption.PCMK_OFF_DETECTION), RunOption.STATUS_FAULT);
     if ("kafka".equals(get(RunOption.BUS))) {
       values.computeIfPresent(
           RunOption.LOSS_DETECTION,
@@ -143,6 +151,11 @@ final class RunOptions {
 
   FenceLatency fenceLatency() {
     return fenceLatency;
+  }
+
+  StatusFault statusFault() {
+    return StatusFault.valueOf(
+        values.getOrDefault(RunOption.STATUS_FAULT, "none").toUpperCase(Locale.ROOT));
   }
 
   boolean fencesPower() {

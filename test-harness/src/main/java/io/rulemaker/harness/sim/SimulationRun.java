@@ -5,6 +5,7 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.simulator.InvariantViolation;
 import io.rulemaker.simulator.RandomChoices;
+import io.rulemaker.simulator.StatusFault;
 import io.rulemaker.simulator.VirtualCluster;
 import java.util.Collections;
 import java.util.List;
@@ -85,6 +86,7 @@ public final class SimulationRun {
       randomFaults.useBrokers(brokers);
     }
     SlowFencing.install(cluster, options.fenceLatency());
+
     if (options.fencesStorage()) {
       cluster.fencer().disablePowerSwitching();
       // A resource with another prerequisite than the default starts before the unfencing.
@@ -174,7 +176,9 @@ public final class SimulationRun {
     new BrokerOutages(cluster, options.random("outages"))
         .runOnHealthyCluster(cib, this::awaitRecoveryFromBrokerOutage);
     TicketFaults tickets = new TicketFaults(cluster, randomFaults, options.random("tickets"));
+    cluster.fencer().setStatusFault(options.statusFault());
     injectFaults(tickets, options.random("plan"));
+    cluster.fencer().setStatusFault(StatusFault.NONE);
     operator.beginRepair(new ConfigurationRepair(cluster, cib));
     membership.finish(this::intervene);
     cluster.pass(5_000);

@@ -84,9 +84,24 @@ class SimulationRunTest {
   @Tag("system")
   void regressionSeedsWithSlowDevicesPass() throws YamlException {
     assertMatchesList(
-        LongStream.of(2194005, 2197930, 2198239, 2198264), seed -> SimulationRun.run(seed, null));
+        LongStream.of(2194005, 2197930, 2198239, 2198264),
+        seed -> SimulationRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
     assertMatchesList(
-        LongStream.of(2196244, 2199445, 2207517), seed -> LivenessRun.run(seed, null));
+        LongStream.of(2210754), seed -> SimulationRun.run(seed, ClusterShape.WITH_WATCHDOGS, null));
+    assertMatchesList(
+        LongStream.of(2196244, 2199445, 2207517),
+        seed -> LivenessRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
+  }
+
+  /** Each of these seeds has found a call that broke an ordering, a capacity or a dry run. */
+  @Test
+  @Tag("system")
+  void regressionSeedsOfPlansPass() throws YamlException {
+    assertMatchesList(
+        LongStream.of(
+            2201137, 2205152, 2205609, 2205791, 2205799, 2206005, 2206289, 2208215, 2208442,
+            2208850, 2211516, 2211591, 2211703),
+        seed -> PlanRun.run(seed, null));
   }
 
   /** The other tests cover the listed seeds in their own ranges. */

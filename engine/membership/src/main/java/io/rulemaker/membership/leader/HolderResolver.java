@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
@@ -8,6 +9,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Dependencies;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
@@ -161,12 +163,44 @@ final class HolderResolver {
     }
   }
 
-  /**
-   * Returns whether an action would start an instance that was last seen running, and appears
-   * stopped only because it has no history and probes are disabled.
-   */
+  /** Returns whether an action is only right if an overlooked instance is not running. */
   boolean needsProbeFirst(PerformOperation action) {
-    OperationRequest request = action.request();
+    return startsRunningInstance(action.request()) || !affectedGuests(action.request()).isEmpty();
+  }
+
+  /** Probes the guests for which an action has been skipped. The result causes a decision. */
+  void probeGuestsFor(PerformOperation skipped) {
+    affectedGuests(skipped.request()).stream()
+        .filter(this::mayAttempt)
+        .forEach(guest -> probe(probeOf(guest, requireNonNull(overlooked.get(guest)))));
+  }
+
+  /** A guest may have arrived just before its source went down, which has erased the history. */
+  private List<Holder> affectedGuests(OperationRequest request) {
+    return overlooked.entrySet().stream()
+        .filter(each -> each.getValue().state() == Hold.State.RESERVED)
+        .filter(each -> affects(request, each.getKey().node(), each.getValue()))
+        .filter(each -> canProbe(each.getKey(), each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns whether a request takes the capacity or a prerequisite of a guest on a node. */
+  private boolean affects(OperationRequest request, String node, Hold hold) {
+    Dependencies dependencies = control.controller().plan().dependencies();
+    String id = InstanceIds.stripInstanceNumber(request.resource());
+    String guest = InstanceIds.stripInstanceNumber(hold.resource());
+    if (request.is(Task.STOP) || request.is(Task.DEMOTE)) {
+      return dependencies.dependsOn(guest, id);
+    }
+    return (request.is(Task.START) || request.is(Task.MIGRATE_TO))
+        && node.equals(requireNonNullElse(request.migrationTarget(), request.node()))
+        && !id.equals(guest)
+        && dependencies.consumers().containsAll(List.of(id, guest));
+  }
+
+  /** An instance can appear stopped only because it has no history and probes are disabled. */
+  private boolean startsRunningInstance(OperationRequest request) {
     Hold hold = overlooked.get(Holder.connected(request.node(), request.resource()));
     return request.is(Task.START)
         && hold != null

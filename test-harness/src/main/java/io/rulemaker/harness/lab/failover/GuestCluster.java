@@ -1,15 +1,14 @@
 package io.rulemaker.harness.lab.failover;
 
-import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabIo;
+import io.rulemaker.harness.lab.PhysicalServers;
 import io.rulemaker.harness.lab.cluster.LabWitness;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.transport.identity.PublicNodeKey;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +44,9 @@ final class GuestCluster implements AutoCloseable {
   void install() throws LabException {
     String first = setup.members().get(0).name();
     stack.install(lab);
+    if (setup == FailoverSetup.WATCHDOG) {
+      PhysicalServers.imitate(lab);
+    }
     lab.write(first, "/shared/journal.py", "644", resource("journal.py"));
     lab.write(first, "/shared/setup.sh", "644", resource("common.sh") + resource(setup + ".sh"));
     for (LabHost host : setup.storageHosts()) {
@@ -71,10 +73,8 @@ final class GuestCluster implements AutoCloseable {
    */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);
-    String key = lab.run(host, "rulemaker", "cluster", "keys", "list", "--own").strip();
-    LabIo.run("enroll the cluster", () -> witness.enroll(PublicNodeKey.parse(key).orElseThrow()));
-    String address = PeerLink.WITNESS + "=" + witness.address();
-    lab.run(host, "rulemaker", "property", "set", address, "stonith-watchdog-timeout=10s");
+    witness.join(lab, host);
+    lab.run(host, "rulemaker", "property", "set", "stonith-watchdog-timeout=10s");
     await("the witness has a vote", this::isSettled);
   }
 
