@@ -1,5 +1,7 @@
 package io.rulemaker.cib.edit;
 
+import static java.util.stream.Collectors.joining;
+
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies an edit of a configuration to a later version. Two changes are independent unless they
@@ -24,6 +27,9 @@ public final class ConfigurationMerge {
           "op_defaults",
           "tags",
           "alerts",
+          "acls",
+          "fencing-topology",
+          "integrations",
           "cluster_property_set",
           "instance_attributes",
           "meta_attributes",
@@ -31,7 +37,7 @@ public final class ConfigurationMerge {
 
   /** The other elements whose children can change independently of each other. */
   private static final Set<String> OBJECTS =
-      Set.of("configuration", "node", "primitive", "template", "group", "clone", "master");
+      Set.of("configuration", "node", "primitive", "template", "group", "clone", "master", "alert");
 
   /** Thrown if an edit depends on something that has changed since it was read. */
   public static final class ConflictException extends Exception {
@@ -140,17 +146,25 @@ public final class ConfigurationMerge {
     return order.keySet().stream().filter(other::containsKey).toList();
   }
 
-  /** Identifies a value by its name, because two clients may choose different IDs for it. */
   private static Map<String, Element> children(Element parent) throws ConflictException {
     Map<String, Element> children = new LinkedHashMap<>();
     for (Element child : parent.children()) {
-      String id = child.get("id", child.get("id-ref", ""));
-      String key = child.name() + " " + (child.is("nvpair") ? child.get("name", id) : id);
-      if (children.put(key, child) != null) {
+      if (children.put(child.name() + " " + identity(child), child) != null) {
         throw changedTwice(parent);
       }
     }
     return children;
+  }
+
+  /** Ignores the ID of a value or a level, because two clients may choose different ones for it. */
+  private static String identity(Element child) {
+    String id = child.get("id", child.get("id-ref", ""));
+    if (child.is("fencing-level")) {
+      return Stream.of("index", "target", "target-pattern", "target-attribute", "target-value")
+          .map(name -> child.get(name, ""))
+          .collect(joining(" "));
+    }
+    return child.is("nvpair") ? child.get("name", id) : id;
   }
 
   private static ConflictException changedTwice(Element element) {

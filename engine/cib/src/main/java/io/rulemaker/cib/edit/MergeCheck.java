@@ -2,6 +2,7 @@ package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationMerge.ConflictException;
+import io.rulemaker.cib.value.Booleans;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -9,11 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Finds the errors that only the combination of two valid changes has: a duplicate ID, a reference
- * to a deleted object, or a cycle of constraints.
+ * to an object that is deleted or restructured, a cycle of constraints, contradictory names of an
+ * option, or fencing without a device.
  */
 record MergeCheck(Element base, Element edited, Element current, Element merged) {
   void run() throws ConflictException {
@@ -25,8 +28,11 @@ record MergeCheck(Element base, Element edited, Element current, Element merged)
         throw new ConflictException("another client has also used the ID '" + name + "'");
       }
     }
-    requireNoNewReferences(edited, mine.keySet());
-    requireNoNewReferences(current, theirs.keySet());
+    requireNoNewReferences(edited);
+    requireNoNewReferences(current);
+    requireNoNew(
+        "the two names of an option differ", all -> !OptionAliases.conflicts(all).isEmpty());
+    requireNoNew("no fence device remains", MergeCheck::lacksFenceDevice);
     requireNoCycle("rsc_order", "first", "then");
     requireNoCycle("rsc_colocation", "rsc", "with-rsc");
   }
@@ -44,13 +50,48 @@ record MergeCheck(Element base, Element edited, Element current, Element merged)
     return element.is("resource_ref") || element.is("obj_ref") || element.is("role");
   }
 
-  private void requireNoNewReferences(Element side, Set<String> remaining)
-      throws ConflictException {
-    Set<String> deleted = new HashSet<>(ids(base).keySet());
-    deleted.removeAll(remaining);
-    if (references(merged, deleted) > references(side, deleted)) {
-      throw new ConflictException("one change refers to an object that the other deletes");
+  private void requireNoNew(String error, Predicate<Element> hasError) throws ConflictException {
+    if (hasError.test(merged) && !hasError.test(edited) && !hasError.test(current)) {
+      throw new ConflictException("after both changes, " + error);
     }
+  }
+
+  /** Ignores watchdogs and rules, which can only cause a repetition of the change. */
+  private static boolean lacksFenceDevice(Element configuration) {
+
+    return configuration.findAll(each -> each.get("class", "").equals("stonith")).isEmpty()
+        && configuration
+            .findAll(
+                pair ->
+                    OptionAliases.nameOf(pair.get("name", "")).equals("stonith-enabled")
+                        && !Booleans.isTrue(pair.get("value")))
+            .isEmpty();
+  }
+
+  private void requireNoNewReferences(Element side) throws ConflictException {
+    Map<String, Shape> changed = shapes(base);
+    changed.entrySet().removeAll(shapes(side).entrySet());
+    if (references(merged, changed.keySet()) > references(side, changed.keySet())) {
+      throw new ConflictException(
+          "one change refers to an object that the other deletes or restructures");
+    }
+  }
+
+  /** What a constraint may assume about the object that it names. */
+  private record Shape(String parent, boolean promotable) {}
+
+  private static Map<String, Shape> shapes(Element configuration) {
+    Map<String, Shape> shapes = new HashMap<>();
+    for (Element object : configuration.findAll(each -> each.has("id") && !isReference(each))) {
+      boolean promotable =
+          object.childrenOf("meta_attributes", "nvpair").stream()
+              .anyMatch(
+                  pair ->
+                      pair.get("name", "").equals("promotable")
+                          && Booleans.isTrue(pair.get("value")));
+      shapes.put(object.id(), new Shape(object.parent().get("id", ""), promotable));
+    }
+    return shapes;
   }
 
   private static int references(Element element, Set<String> ids) {

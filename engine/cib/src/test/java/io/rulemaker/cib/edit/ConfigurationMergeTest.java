@@ -24,7 +24,11 @@ class ConfigurationMergeTest {
           </primitive>
           <primitive id='b' type='B'></primitive>
           <group id='g'><primitive id='g1'/><primitive id='g2'/></group>
+          <clone id='c'><meta_attributes id='c-meta'><nvpair id='p' name='promotable' value='true'/></meta_attributes></clone>
+          <primitive id='f1' class='stonith'/><primitive id='f2' class='stonith'/>
         </resources>
+        <crm_config><cluster_property_set id='options'></cluster_property_set></crm_config>
+        <fencing-topology></fencing-topology>
         <constraints></constraints>
       </configuration>
       """;
@@ -51,6 +55,8 @@ class ConfigurationMergeTest {
           value='1'=>value='2' | </meta_attributes>=><nvpair id='m' name='m'/>$0
           <primitive id='b' type='B'></primitive>=> | value='1'=>value='2'
           </group>=><primitive id='g3'/>$0 | <primitive id='g2'/>=><primitive id='new'/>$0
+          </fencing-topology>=><fencing-level id='x' index='1' target='n1'/>$0 | </fencing-topology>=><fencing-level id='y' index='1' target='n2'/>$0
+          <primitive id='f1' class='stonith'/>=> | <primitive id='b' type='B'></primitive>=>
           """)
   void appliesAnIndependentEditAfterTheOther(String theirs, String mine) throws Exception {
     assertEquals(
@@ -83,6 +89,10 @@ class ConfigurationMergeTest {
           </constraints>=><rsc_location id='x' rsc='b'/>$0 | <primitive id='b' type='B'></primitive>=>
           </constraints>=><rsc_order id='x'><resource_set id='s'><resource_ref id='b'/></resource_set></rsc_order>$0 | <primitive id='b' type='B'></primitive>=>
           </constraints>=><rsc_order id='x' first='a' then='g1'/>$0 | </constraints>=><rsc_order id='y' first='g2' then='a'/>$0
+          </fencing-topology>=><fencing-level id='x' index='1' target='n1'/>$0 | </fencing-topology>=><fencing-level id='y' index='1' target='n1'/>$0
+          <primitive id='f1' class='stonith'/>=> | <primitive id='f2' class='stonith'/>=>
+          value='true'=>value='false' | </constraints>=><rsc_order id='x' first='c' first-action='promote' then='a'/>$0
+          </cluster_property_set>=><nvpair id='x' name='stonith-action' value='off'/>$0 | </cluster_property_set>=><nvpair id='y' name='fencing-action' value='reboot'/>$0
           """)
   void refusesDependentEditsInEitherOrder(String one, String other) throws CibException {
     Element first = edited(one);
