@@ -2,6 +2,7 @@ package io.rulemaker.agents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.common.process.Shortages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,9 @@ public interface SecretStore {
       throw new IOException("this user may not read " + file);
     }
     if (Files.size(file) <= MAX_BYTES) {
-      String value = new String(Files.readAllBytes(file), UTF_8).replaceFirst("\r?\n\\z", "");
+      String value =
+          new String(Shortages.outlast(() -> Files.readAllBytes(file)), UTF_8)
+              .replaceFirst("\r?\n\\z", "");
       if (!value.isEmpty() && value.indexOf('\0') < 0 && value.indexOf('\uFFFD') < 0) {
         return value;
       }

@@ -7,16 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 
 /** Starts child processes on a host that may be out of threads, processes or descriptors. */
 public final class ChildProcesses {
-  /**
-   * The JDK reports EAGAIN, ENOMEM, ENFILE and EMFILE only in the message, and without the number
-   * if it cannot open a file to redirect a stream.
-   */
-  private static final Pattern SHORTAGE =
-      Pattern.compile("error[=:] ?(11|12|23|24)\\b|Too many open files");
 
   /** Lists the children of the calling thread, the newest one last. */
   private static final Path CHILDREN = Path.of("/proc/thread-self/children");
@@ -47,7 +40,7 @@ public final class ChildProcesses {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw SHORTAGE.matcher(String.valueOf(e.getMessage())).find() ? new ShortageException(e) : e;
+      throw Shortages.caused(e) ? new ShortageException(e) : e;
     } catch (OutOfMemoryError e) {
       // The JDK creates the thread that awaits a child after the child, which then has no handle.
       if (String.valueOf(e.getMessage()).contains("native thread")) {

@@ -84,7 +84,7 @@ public final class Decisions implements AutoCloseable {
    * @throws CommandFailure if this node cannot compute decisions, and so must not become leader
    */
   public void start() throws CommandFailure {
-    // Each new thread runs two programs to set its priority, which must not delay a failover.
+
     inputs.start();
     compilations.after(0, ThreadPriority::setCompute);
 

@@ -19,6 +19,20 @@ class SafetyWarningsLabTest {
   private static final List<String> HOSTS = List.of("node1", "node2", "node3");
   private static final String DATA = "/var/lib/rulemaker";
 
+  private static final String AGENT_WITH_A_DEEP_CHECK =
+      """
+      #!/bin/sh
+      case $1 in
+        start) : > /run/deep ;;
+        stop) rm -f /run/deep ;;
+        monitor)
+          while [ "$OCF_RESKEY_CRM_meta_interval" = 3000 ] && [ -e /shared/slow ]; do sleep 0.2; done
+          [ -e /run/deep ] || exit 7 ;;
+        meta-data) echo '<resource-agent name="Deep"><parameters/><actions/></resource-agent>' ;;
+        *) exit 3 ;;
+      esac
+      """;
+
   private LiveCluster cluster;
   private Lab lab;
 
@@ -55,6 +69,48 @@ class SafetyWarningsLabTest {
       awaitOnAllMembers("WARNING: Fencing is disabled.");
       String check = lab.script("node2", "rulemaker fence check || echo exit $?");
       assertTrue(check.contains("Fencing is disabled") && check.endsWith("exit 1\n"), check);
+    }
+  }
+
+  @Test
+  void reportsAMonitorThatWaitsForAnotherOperation() throws LabException {
+    try (LiveCluster started = LiveCluster.start("late", LabPlan.numbered(3), "curl", "ps")) {
+      cluster = started;
+      lab = started.lab();
+      for (String host : HOSTS) {
+        lab.script(host, "mkdir -p /usr/lib/ocf/resource.d/test");
+        lab.write(host, "/usr/lib/ocf/resource.d/test/Deep", "755", AGENT_WITH_A_DEEP_CHECK);
+      }
+      cluster.load(
+          "node1",
+          """
+          primitive power stonith:fence_lab
+          primitive db ocf:test:Deep op monitor interval=1s timeout=2s op monitor interval=3s timeout=120s
+          property stonith-enabled=true
+          """);
+      enableHttps("node1");
+      String token =
+          cluster
+              .json(
+                  "node1",
+                  "cluster",
+                  "user",
+                  "add",
+                  "scraper",
+                  "--role",
+                  "viewer",
+                  "--output-as=json")
+              .path("token")
+              .asText();
+
+      lab.script("node1", "touch /shared/slow");
+      awaitOnAllMembers("so the state of their resources is unknown: db_monitor_1000");
+      String metrics =
+          lab.run("node1", "curl", "-sku", "scraper:" + token, "https://127.0.0.1:9443/metrics");
+      assertTrue(metrics.contains("rulemaker_safety_warning{kind=\"monitor-overdue\""), metrics);
+
+      lab.script("node1", "rm /shared/slow");
+      awaitNoWarnings();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,6 +39,8 @@ class SickHostLabTest {
   private static final long RECOVERY_MS = 4_000;
 
   private static final String SERVICE = "$(pgrep -of 'java .* node run')";
+
+  private static final String HEALTH = "curl -skf https://127.0.0.1:9443/health";
 
   /** The threads of the JVM, which the README does not list. */
   private static final String JVM_THREADS =
@@ -81,6 +84,8 @@ class SickHostLabTest {
       primitive shared ocf:test:Shared op monitor interval=2s timeout=5s on-fail=ignore
       primitive vault ocf:test:Local params key={secret:key} \\
         op monitor interval=2s timeout=5s on-fail=ignore
+      primitive patient ocf:test:Local params key={secret:key} op monitor interval=2s timeout=30s
+      clone patients patient
       clone dbs db
       clone shares shared
       clone vaults vault
@@ -109,6 +114,7 @@ class SickHostLabTest {
     }
     cluster.settle();
     cluster.load("node1", CONFIGURATION);
+    cluster.command("node1", "cluster", "console", "enable", "--port", "9443");
     before = cluster.status();
     String leader = before.path("leader").asText();
     sick = List.of(leader, lab.plan().hostsExcept(leader).get(0));
@@ -252,10 +258,11 @@ class SickHostLabTest {
 
   @Test
   void codeOfTheServiceCannotBeEvicted() throws LabException {
-    String mappings =
-        lab.script(sick.get(0), "grep -A30 'r-xp.*libjvm.so' /proc/" + SERVICE + "/smaps");
-    assertEquals(field(mappings, "Size"), field(mappings, "Rss"));
-    assertTrue(field(mappings, "VmFlags").contains(" lo "), mappings);
+    for (String host : sick) {
+      String mappings = lab.script(host, "grep -A30 'r-xp.*libjvm.so' /proc/" + SERVICE + "/smaps");
+      assertEquals(field(mappings, "Size"), field(mappings, "Rss"));
+      assertTrue(field(mappings, "VmFlags").contains(" lo "), mappings);
+    }
   }
 
   private static String field(String text, String name) {
@@ -309,6 +316,8 @@ class SickHostLabTest {
       Lab.pause(FAULT_MS / 2);
       long startNs = System.nanoTime();
       for (String host : sick) {
+        lab.attempt(
+            host, "sh", "-c", "for i in 1 2 3 4 5 6 7 8; do " + HEALTH + " -m 1 & done; wait");
         meanwhile.run(host);
       }
       Lab.pause(
@@ -320,6 +329,9 @@ class SickHostLabTest {
     }
     cluster.settle();
     for (String host : sick) {
+      String failures = lab.script(host, "rulemaker status -f");
+      assertFalse(failures.contains("patient_"), failures);
+      lab.script(host, HEALTH);
       assertRecovers(host);
       lab.script(
           host,
