@@ -54,6 +54,11 @@ record SoftdogBenchmark(int members, Contender contender) implements Benchmark {
         runs.add(new Run(Map.of(Metric.DOWNTIME_MS, failOver(lab, victim))));
         String role = onLeader ? "leader" : "follower";
         settings.report().accept("  run %d, %s: %s".formatted(number, role, runs.get(number - 1)));
+        if (settings.showLogs()) {
+          for (String host : plan.hostsExcept(victim)) {
+            settings.report().accept(lab.script(host, "journalctl -q -o short-unix --since=-40s"));
+          }
+        }
         if (number < settings.runs()) {
           lab.powerOn(victim);
         }
