@@ -442,7 +442,7 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
-          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.jvm.options}</argLine>
+          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g ${test.jvm.options}</argLine>
           <systemPropertyVariables>
             <!-- The test JVMs of all modules share the policies that they compile. -->
             <rulemaker.policy.cache>${maven.multiModuleProjectDirectory}/target/policy-cache</rulemaker.policy.cache>

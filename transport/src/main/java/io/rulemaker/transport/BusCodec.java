@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage.ForwardResponse;
@@ -156,13 +157,13 @@ final class BusCodec {
   }
 
   private Incoming decode(Arrival.Bytes arrival, boolean trusted) {
-    int maxBytes = trusted ? Compression.MAX_BYTES : ExecutorThrottle.MAX_BYTES;
+    Limit limit = trusted ? Limit.MESSAGE : Limit.EXECUTOR_MESSAGE;
     String sender = arrival.sender();
     ByteBuffer body = ByteBuffer.wrap(arrival.body());
     try {
       Long id = body.get() == RESPONSE ? body.getLong() : null;
       byte[] content = Arrays.copyOfRange(body.array(), body.position(), body.limit());
-      byte[] json = Compression.decompress(content, maxBytes);
+      byte[] json = Compression.decompress(content, limit);
       Optional<Envelope> envelope = trusted ? wire.read(json) : wire.readWithoutDocuments(json);
       Message message = envelope.map(Envelope::message).orElse(null);
       if (id != null && message instanceof Reply reply) {
@@ -182,7 +183,7 @@ final class BusCodec {
       String reason =
           Objects.requireNonNullElse(e.getMessage(), "it is truncated or nested too deeply");
       LOG.error("Dropped an unreadable message from node '{}': {}", sender, reason);
-      return new Incoming(sender, null, maxBytes);
+      return new Incoming(sender, null, limit.max());
     }
   }
 }

@@ -21,9 +21,6 @@ final class Compression {
    */
   static final int MIN_BYTES = 256 << 10;
 
-  /** The limit for a decompressed message, so that a small one cannot exhaust the memory. */
-  static final int MAX_BYTES = Limit.MESSAGE.bytes();
-
   /** The first byte of gzip data, with which JSON never begins. */
   private static final byte MAGIC = 0x1f;
 
@@ -33,7 +30,7 @@ final class Compression {
 
   /** Returns a message compressed, or unchanged if its size is outside the limits. */
   static byte[] compress(byte[] json) {
-    if (json.length < MIN_BYTES || json.length > MAX_BYTES) {
+    if (json.length < MIN_BYTES || json.length > Limit.MESSAGE.max()) {
       return json;
     }
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
@@ -48,16 +45,16 @@ final class Compression {
   /**
    * Reverses {@link #compress}.
    *
-   * @throws IOException if the message is corrupt, or expands to more than {@code maxBytes}
+   * @throws IOException if the message is corrupt, or expands to more than the limit
    */
-  static byte[] decompress(byte[] message, int maxBytes) throws IOException {
+  static byte[] decompress(byte[] message, Limit limit) throws IOException {
     if (message.length == 0 || message[0] != MAGIC) {
       return message;
     }
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message), BUFFER_BYTES)) {
-      byte[] json = in.readNBytes(maxBytes);
+      byte[] json = in.readNBytes(limit.max());
       if (in.read() >= 0) {
-        throw new IOException("it exceeds " + (maxBytes >> 20) + " MiB when decompressed");
+        throw new IOException(limit.refusal());
       }
       return json;
     }

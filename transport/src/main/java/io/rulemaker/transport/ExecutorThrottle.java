@@ -36,7 +36,7 @@ final class ExecutorThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorThrottle.class);
 
   /** The limit for an executor's queue, and for one of its messages after decompression. */
-  static final int MAX_BYTES = Limit.EXECUTOR_MESSAGE.bytes();
+  static final int MAX_BYTES = Limit.EXECUTOR_MESSAGE.max();
 
   static final int MAX_QUEUED_MESSAGES = 4_096;
 

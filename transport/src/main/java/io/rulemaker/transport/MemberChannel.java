@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
  */
 public interface MemberChannel extends AutoCloseable {
   /** The maximum size of a member's message. */
-  int MAX_MESSAGE_BYTES = Compression.MAX_BYTES;
+  int MAX_MESSAGE_BYTES = Limit.MESSAGE.max();
 
   /** The maximum size of an executor's message. */
   int MAX_EXECUTOR_MESSAGE_BYTES = ExecutorThrottle.MAX_BYTES;

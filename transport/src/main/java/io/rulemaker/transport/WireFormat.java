@@ -84,9 +84,6 @@ public final class WireFormat {
                   .build())
           .reader();
 
-  /** The maximum number of XML tags and attributes in a client's request. */
-  private static final int MAX_REQUEST_XML_ITEMS = 1_000_000;
-
   /** A Jackson mix-in that adds the type name to every message, including nested ones. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
@@ -101,7 +98,7 @@ public final class WireFormat {
     TYPES.forEach((name, type) -> documents.registerSubtypes(new NamedType(type, name)));
     // A CIB is a single string, which may exceed Jackson's own limit.
     StreamReadConstraints limits =
-        StreamReadConstraints.builder().maxStringLength(Limit.MESSAGE.bytes()).build();
+        StreamReadConstraints.builder().maxStringLength(Limit.MESSAGE.max()).build();
     return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
@@ -190,11 +187,8 @@ public final class WireFormat {
     try {
       JsonNode root = REQUEST_READER.readTree(bytes);
       number = root.path("number").asLong();
-      if (xmlItems(root) > MAX_REQUEST_XML_ITEMS) {
-        throw new WireException(
-            "the request exceeds " + MAX_REQUEST_XML_ITEMS + " XML tags and attributes",
-            number,
-            null);
+      if (xmlItems(root) > Limit.COMMAND_XML.max()) {
+        throw new WireException(Limit.COMMAND_XML.refusal(), number, null);
       }
       Optional<Envelope> request = parse(JSON.treeAsTokens(root), MESSAGES, number);
       if (request.isEmpty()) {

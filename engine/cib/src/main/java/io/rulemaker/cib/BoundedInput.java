@@ -39,8 +39,8 @@ final class BoundedInput extends FilterInputStream {
       return count;
     }
     bytes += count;
-    if (bytes > CibReader.MAX_BYTES) {
-      throw new InputTooLargeException("the document exceeds " + CibReader.MAX_BYTES + " bytes");
+    if (bytes > Limit.CIB_FILE.max()) {
+      throw new InputTooLargeException(Limit.CIB_FILE.refusal());
     }
     for (int i = offset + count - 1; i >= offset; i--) {
       if (buffer[i] == '<') {

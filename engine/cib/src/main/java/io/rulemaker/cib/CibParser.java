@@ -112,8 +112,8 @@ final class CibParser {
   }
 
   private Element element(XMLStreamReader reader) throws CibException {
-    if (++elements > CibReader.MAX_ELEMENTS) {
-      throw rejected(reader, "the document has more than " + CibReader.MAX_ELEMENTS + " elements");
+    if (++elements > Limit.CIB_ELEMENTS.max()) {
+      throw rejected(reader, Limit.CIB_ELEMENTS.refusal());
     }
     int count = reader.getAttributeCount();
     String[] attributes = new String[2 * count];

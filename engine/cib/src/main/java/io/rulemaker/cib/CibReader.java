@@ -19,14 +19,9 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  * passes. The {@code name} parameters identify the source in error messages.
  */
 public final class CibReader {
-  /** The maximum document size, in bytes after decompression. */
-  public static final long MAX_BYTES = Limit.CIB_FILE.bytes();
 
   /** The maximum size of a single tag or text node, in bytes. */
   public static final long MAX_TAG_BYTES = 16L << 20;
-
-  /** The maximum number of elements in a document. */
-  public static final int MAX_ELEMENTS = 5_000_000;
 
   /** The maximum nesting depth of elements. */
   public static final int MAX_DEPTH = 200;

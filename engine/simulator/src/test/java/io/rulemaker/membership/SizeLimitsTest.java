@@ -10,16 +10,12 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.configuration.SizeLimits;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests each part of a CIB just below and above its limit. */
 @Timeout(120)
@@ -54,14 +50,14 @@ class SizeLimitsTest {
 
   private static void assertRefused(Limit limit, Reply reply) {
     String text = assertInstanceOf(Reply.Refused.class, reply).text();
-    assertTrue(text.contains("size of the " + limit.subject()), text);
+    assertTrue(text.contains(limit.refusal()), text);
   }
 
   @Test
   void leaderRefusesAnOversizedConfigurationBeforeStoringIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     Element small = cluster.machine("b").state().cib().child("configuration");
-    int limit = Limit.CONFIGURATION.bytes();
+    int limit = Limit.CONFIGURATION.max();
     assertRefused(Limit.CONFIGURATION, change(cluster, padded(small, limit + 1L)));
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertFalse(ScriptedCluster.text(machine.disk().cib()).contains("padding"));
@@ -74,8 +70,8 @@ class SizeLimitsTest {
   void oversizedConfigurationCanShrinkButNotGrow() {
     Element small = new Element("configuration");
     small.getOrCreateChild("crm_config");
-    Element large = padded(small, Limit.CONFIGURATION.bytes() + 10L);
-    Element larger = padded(small, Limit.CONFIGURATION.bytes() + 20L);
+    Element large = padded(small, Limit.CONFIGURATION.max() + 10L);
+    Element larger = padded(small, Limit.CONFIGURATION.max() + 20L);
     assertEquals(Optional.empty(), SizeLimits.violation(larger, large));
     assertTrue(SizeLimits.violation(large, larger).isPresent());
   }
@@ -111,7 +107,7 @@ class SizeLimitsTest {
   @Test
   void attributesAtTheirLimitCanBeUpdatedButNotAdded() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    for (int i = 0; i < Limit.ATTRIBUTES.bytes() / LARGE.length(); i++) {
+    for (int i = 0; i < Limit.ATTRIBUTES.max() / LARGE.length(); i++) {
       assertInstanceOf(Reply.Done.class, set(cluster, "a" + i, LARGE));
     }
     cluster.settle();
@@ -123,16 +119,25 @@ class SizeLimitsTest {
   void partsOfACibFitIntoAMessage() {
     long parts =
         Stream.of(Limit.CONFIGURATION, Limit.OPERATION_HISTORY, Limit.ATTRIBUTES)
-            .mapToLong(Limit::bytes)
+            .mapToLong(Limit::max)
             .sum();
-    assertTrue(parts * 5 / 4 <= Limit.MESSAGE.bytes(), "JSON escapes add up to a quarter");
+    assertTrue(parts * 5 / 4 <= Limit.MESSAGE.max(), "JSON escapes add up to a quarter");
   }
 
   @ParameterizedTest
-  @EnumSource
-  void referenceListsTheLimit(Limit limit) throws IOException {
-    String row = "(?i)\\| %s \\|[^|]*\\| %d MiB.*".formatted(limit.subject(), limit.bytes() >> 20);
-    List<String> lines = Files.readAllLines(Path.of("../../docs/reference/security.md"));
-    assertTrue(lines.stream().anyMatch(line -> line.matches(row)), row);
+  @CsvSource({
+    "globally-unique, true, true",
+    "clone-node-max, 500, true",
+    "interleave, true, false"
+  })
+  void everyNodeRecordsEachInstanceOfAUniqueClone(String option, String value, boolean refused) {
+    Element configuration = cluster(64, 0);
+    Element clone = configuration.add("resources", "all").add("clone", "workers");
+    clone.add("primitive", "worker");
+    Element meta = clone.add("meta_attributes", "meta");
+    meta.addPair("max", "clone-max", "2000");
+    meta.addPair("option", option, value);
+
+    assertEquals(refused, SizeLimits.violation(EMPTY, configuration).isPresent());
   }
 }

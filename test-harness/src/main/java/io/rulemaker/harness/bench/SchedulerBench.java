@@ -1,9 +1,9 @@
 package io.rulemaker.harness.bench;
 
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cli.live.PacemakerPrograms;
 import io.rulemaker.harness.generate.ScaleClusters;
@@ -114,7 +114,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     out.printf("%-18s %-14s %9s %9s %9s%n", "cluster", "scheduler", "wall s", "cpu s", "peak MB");
     for (Size size : sizes) {
       Path cib = directory.resolve(size.toString().replace(' ', '-') + ".xml");
-      if (size.elements() > CibReader.MAX_ELEMENTS) {
+      if (size.elements() > Limit.CIB_ELEMENTS.max()) {
         out.printf("%-18s exceeds the file size limit: measured in memory only%n", size);
         continue;
       }

@@ -36,7 +36,7 @@ final class ExecutorSession implements FailureDetector.Peer {
   private static final Logger LOG = LoggerFactory.getLogger(ExecutorSession.class);
 
   /** The limit for one frame, and for the frames that the peer has not acknowledged. */
-  private static final int MAX_BYTES = Limit.MESSAGE.bytes();
+  private static final int MAX_BYTES = Limit.MESSAGE.max();
 
   private static final int CHUNK_BYTES = 16 << 10;
 

@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -78,7 +80,9 @@ public final class BackupCommand implements Callable<Integer> {
       if (document.isPresent()) {
         out.add(DOCUMENT, new String(DocumentFile.write(document.get()), StandardCharsets.UTF_8));
       }
-      for (Path entry : files(file, config)) {
+      TreeSet<Path> files = files(file, config);
+      requireRestorable(files, document.map(each -> DocumentFile.write(each).length).orElse(0));
+      for (Path entry : files) {
         out.add(FILES + entry, entry);
       }
       out.complete();
@@ -95,6 +99,21 @@ public final class BackupCommand implements Callable<Integer> {
             + archive
             + ". To restore it on a new host, run: rulemaker cluster restore ARCHIVE");
     return ExitCodes.OK;
+  }
+
+  /** Leaves a margin for the entries that describe the backup. */
+  private static void requireRestorable(Set<Path> files, long documentBytes) throws IOException {
+    long bytes = documentBytes + (8 << 10);
+    for (Path file : files) {
+      bytes += Files.size(file);
+    }
+    Optional<String> violation =
+        Limit.BACKUP.violation(bytes).or(() -> Limit.BACKUP_FILES.violation(files.size() + 3L));
+    if (violation.isPresent()) {
+      throw new IOException(
+          violation.get()
+              + "; move unrelated files out of the directories of node.yaml and the policies");
+    }
   }
 
   private static TreeSet<Path> files(Path file, NodeConfig config) throws IOException {

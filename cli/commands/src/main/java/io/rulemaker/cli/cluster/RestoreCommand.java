@@ -50,9 +50,6 @@ import picocli.CommandLine.ParentCommand;
     })
 public final class RestoreCommand implements Callable<Integer> {
 
-  private static final int MAX_FILES = 10_000;
-  private static final int MAX_BYTES = Limit.BACKUP.bytes();
-
   @Mixin private Output output;
   @ParentCommand private ClusterCommand cluster;
 
@@ -147,9 +144,10 @@ public final class RestoreCommand implements Callable<Integer> {
           archive,
           (name, size, changedMs, content) -> {
             totalBytes += size;
-            if (size > MAX_BYTES || totalBytes > MAX_BYTES || entries.size() == MAX_FILES) {
-              throw new IOException(
-                  "it exceeds %d files or %d MiB".formatted(MAX_FILES, MAX_BYTES >> 20));
+            if (size > Limit.BACKUP.max() || totalBytes > Limit.BACKUP.max()) {
+              throw new IOException(Limit.BACKUP.refusal());
+            } else if (entries.size() == Limit.BACKUP_FILES.max()) {
+              throw new IOException(Limit.BACKUP_FILES.refusal());
             }
             entries.put(name, content.readAllBytes());
           });

@@ -29,7 +29,7 @@ public final class ClusterReader {
   private static final int MAX_XML_PREFIX_BYTES = 4096;
 
   /** The maximum size of a crmsh configuration, in bytes. Larger input is rejected. */
-  private static final int MAX_TEXT_BYTES = Limit.CRM_TEXT.bytes();
+  private static final int MAX_TEXT_BYTES = Limit.CRM_TEXT.max();
 
   /** The cluster status to assume if the input has no status section. */
   public enum Status {
@@ -114,7 +114,7 @@ public final class ClusterReader {
     byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
     if (in.read() >= 0) {
       throw new CibException(
-          "Cannot read '" + name + "': a text configuration is limited to 16 MiB; use CIB XML");
+          "Cannot read '" + name + "': " + Limit.CRM_TEXT.refusal() + "; use CIB XML");
     }
     return new String(bytes, StandardCharsets.UTF_8);
   }

@@ -3,6 +3,7 @@ package io.rulemaker.cib.value;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.rulemaker.cib.Limit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class PosixPattern {
    * The maximum expression length in characters, with counted repetitions expanded. Matching time
    * also grows with this length.
    */
-  private static final int MAX_LENGTH = 4_000;
+  private static final int MAX_LENGTH = Limit.PATTERN.max();
 
   /**
    * Matches constructs whose expanded size {@link #length} cannot compute: quoted text, inline

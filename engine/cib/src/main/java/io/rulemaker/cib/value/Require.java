@@ -1,6 +1,7 @@
 package io.rulemaker.cib.value;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class Require {
    * The maximum length in bytes of a string passed to a process. Linux allows 128 KiB per
    * environment string, including the name and terminator.
    */
-  public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
+  public static final int MAX_PROCESS_STRING_BYTES = Limit.VALUE.max();
 
   /**
    * The highest valid leader term. At one election per second, reaching it would take millions of
@@ -71,8 +72,7 @@ public final class Require {
   public static String textOrNull(String value, String field) {
     if (value != null && !fitsProcessLimit(value)) {
       throw new InvalidFieldException(
-          "%s '%s' exceeds %s bytes, the limit for passing a value to a process"
-              .formatted(field, abbreviate(value), MAX_PROCESS_STRING_BYTES));
+          "%s '%s': %s".formatted(field, abbreviate(value), Limit.VALUE.refusal()));
     }
     return value;
   }

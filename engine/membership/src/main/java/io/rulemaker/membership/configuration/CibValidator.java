@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.PosixPattern;
 import io.rulemaker.cib.value.Require;
@@ -22,14 +23,6 @@ import java.util.Set;
  * be able to use a CIB that a quorum has persisted.
  */
 public final class CibValidator {
-  /**
-   * The maximum total length of a resource's parameters, in characters. Linux allows a process 2
-   * MiB for arguments and environment, and other variables use part of that.
-   */
-  private static final long MAX_RESOURCE_CHARS = 1 << 20;
-
-  /** The maximum length of a resource id; leaves room for instance and operation suffixes. */
-  private static final int MAX_ID_LENGTH = 500;
 
   private CibValidator() {}
 
@@ -64,9 +57,9 @@ public final class CibValidator {
 
   private static void checkId(String id) {
     Require.name(id, "resource id");
-    if (id.length() > MAX_ID_LENGTH) {
+    if (id.length() > Limit.RESOURCE_ID.max()) {
       throw new InvalidFieldException(
-          "id of resource '%.60s…' is longer than %d characters".formatted(id, MAX_ID_LENGTH));
+          "resource '%.60s…': %s".formatted(id, Limit.RESOURCE_ID.refusal()));
     }
   }
 
@@ -80,9 +73,9 @@ public final class CibValidator {
     for (String attribute : List.of("rsc-pattern", "target-pattern")) {
       if (element.has(attribute) && PosixPattern.isTooComplex(element.get(attribute))) {
         throw new InvalidFieldException(
-            ("%s of <%s> '%s' is too complex; use a shorter POSIX extended regular expression"
-                    + " with smaller repetition counts")
-                .formatted(attribute, element.name(), element.get("id", "")));
+            "%s of <%s> '%s' is too complex: %s, or it uses \\Q; use smaller repetition counts"
+                .formatted(
+                    attribute, element.name(), element.get("id", ""), Limit.PATTERN.refusal()));
       }
     }
   }
@@ -140,20 +133,14 @@ public final class CibValidator {
         (name, value) -> {
           if (!Require.fitsProcessLimit(value)) {
             throw new InvalidFieldException(
-                ("%s of <%s> '%s' is longer than %d bytes, the limit for an agent;"
-                        + " store it in a file instead")
-                    .formatted(
-                        name,
-                        element.name(),
-                        element.get("id", ""),
-                        Require.MAX_PROCESS_STRING_BYTES));
+                "%s of <%s> '%s' is longer than an agent can receive: %s; store it in a file instead"
+                    .formatted(name, element.name(), element.get("id", ""), Limit.VALUE.refusal()));
           }
         });
-    if (element.is("primitive") && totalLength(element) > MAX_RESOURCE_CHARS) {
+    if (element.is("primitive") && totalLength(element) > Limit.RESOURCE.max()) {
       throw new InvalidFieldException(
-          ("parameters of resource '%s' have more than %d characters, the limit for an agent;"
-                  + " store them in a file instead")
-              .formatted(element.id(), MAX_RESOURCE_CHARS));
+          "parameters of resource '%s': %s; store them in a file instead"
+              .formatted(element.id(), Limit.RESOURCE.refusal()));
     }
   }
 

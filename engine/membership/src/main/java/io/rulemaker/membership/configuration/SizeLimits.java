@@ -3,9 +3,13 @@ package io.rulemaker.membership.configuration;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -98,7 +102,7 @@ public final class SizeLimits {
       long instances = top.is("primitive") || top.is("group") ? 1 : nodes;
       for (Element primitive : top.descendants("primitive")) {
         long operations =
-            nodes
+            nodes * namedInstances(top, nodes)
                 + instances
                     * primitive.childrenOf("operations", "op").stream()
                         .filter(op -> op.get("name", "").equals("monitor"))
@@ -108,5 +112,16 @@ public final class SizeLimits {
       }
     }
     return bytes;
+  }
+
+  /** Returns the number of names under which a node records each primitive of a resource. */
+  private static long namedInstances(Element top, long nodes) {
+    Map<String, String> meta = new HashMap<>();
+    top.childrenOf("meta_attributes", "nvpair")
+        .forEach(pair -> meta.put(pair.get("name"), pair.get("value")));
+    boolean unique =
+        Booleans.isTrue(meta.get("globally-unique"))
+            || Score.parse(meta.get("clone-node-max")).orElse(1) > 1;
+    return unique ? Math.max(1, Score.parse(meta.get("clone-max")).orElse((int) nodes)) : 1;
   }
 }

@@ -32,7 +32,7 @@ public final class LiveClient implements AutoCloseable {
   public static final long TIMEOUT_MS = 60_000;
 
   /** The maximum size of a command in bytes. */
-  public static final int FRAME_LIMIT_BYTES = Limit.COMMAND.bytes();
+  public static final int FRAME_LIMIT_BYTES = Limit.COMMAND.max();
 
   private static final int CHUNK_BYTES = 1 << 16;
 

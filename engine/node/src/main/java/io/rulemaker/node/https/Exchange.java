@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.primitives.Ints;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.node.channel.LiveClient;
 import java.io.IOException;
@@ -62,9 +63,6 @@ record Exchange(
           .build();
   static final String JSON_TYPE = "application/json";
   static final int MAX_BODY_BYTES = LiveClient.FRAME_LIMIT_BYTES;
-
-  /** The size limit for all requests except commands, which may contain a whole configuration. */
-  static final int MAX_API_BODY_BYTES = Limit.HTTPS_REQUEST.bytes();
 
   private static final long MEMORY_TIMEOUT_SECONDS = 5;
   private static final long BODY_TIMEOUT_SECONDS = 20;
@@ -138,18 +136,17 @@ record Exchange(
 
   /** Reads and parses the JSON body, unless the request could be a cross-site request forgery. */
   <T> T readBody(Parser<T> parser) throws IOException {
-    return readBody(MAX_API_BODY_BYTES, parser);
+    return readBody(Limit.HTTPS_REQUEST, parser);
   }
 
-  <T> T readBody(int maxBytes, Parser<T> parser) throws IOException {
+  <T> T readBody(Limit limit, Parser<T> parser) throws IOException {
     rejectCrossSiteRequest(request.getHeaders());
-    int length = Math.toIntExact(request.getLength());
+    int length = Ints.saturatedCast(request.getLength());
     if (length < 0) {
       throw new HttpError(LENGTH_REQUIRED_411, "The Content-Length header is required.");
     }
-    if (length > maxBytes) {
-      throw new HttpError(
-          PAYLOAD_TOO_LARGE_413, "The request body exceeds " + maxBytes + " bytes.");
+    if (length > limit.max()) {
+      throw new HttpError(PAYLOAD_TOO_LARGE_413, "Refused: " + limit.refusal() + ".");
     }
     try {
       if (!bodyMemory.tryAcquire(length, MEMORY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

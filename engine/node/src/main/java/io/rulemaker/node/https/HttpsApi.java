@@ -19,6 +19,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.BundledFiles;
 import io.rulemaker.controller.Event.AttributeChanged;
@@ -171,7 +172,7 @@ record HttpsApi(
 
   /** Serves a command of a remote {@link Admin}, in the format of the local socket. */
   private void forwardCommand(Exchange http) throws IOException {
-    Envelope request = http.readBody(Exchange.MAX_BODY_BYTES, this::parseEnvelope);
+    Envelope request = http.readBody(Limit.COMMAND, this::parseEnvelope);
     if (!(request.message() instanceof Command command)) {
       throw new HttpError(BAD_REQUEST_400, "The message is not a command.");
     }

@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
@@ -21,7 +22,6 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
-import org.eclipse.jetty.server.handler.SizeLimitHandler;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
@@ -116,9 +116,16 @@ public final class HttpsService implements AutoCloseable {
   private Server createServer(
       ServerTls tls, ConnectionDeadlines.Timeouts timeouts, LoginRateLimiter logins)
       throws IOException {
-    QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1, THREAD_IDLE_MS);
+    QueuedThreadPool threads =
+        new QueuedThreadPool(MAX_THREADS, 1, THREAD_IDLE_MS) {
+          /** Jetty rejects one task if its thread cannot start, but not if that is an error. */
+          @Override
+          public Thread newThread(Runnable task) {
+            return new DaemonThread(task, "https");
+          }
+        };
     threads.setName("https");
-    threads.setDaemon(true);
+
     threads.setStopTimeout(THREAD_STOP_MS);
     // Connections never share a buffer. After a malformed request, Jetty 12.1.16 can leave that
     // client's bytes in a pooled buffer, where they become the start of another client's request.
@@ -133,9 +140,8 @@ public final class HttpsService implements AutoCloseable {
     sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
     new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues).addRoutes(router);
-    SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
-    sizeLimit.setHandler(router);
-    ConnectionDeadlines deadlines = new ConnectionDeadlines(sizeLimit, members, timeouts);
+
+    ConnectionDeadlines deadlines = new ConnectionDeadlines(router, members, timeouts);
     jetty.setHandler(deadlines);
     jetty.setErrorHandler(Router::writeError);
 

@@ -157,8 +157,8 @@ public final class RemoteMember implements LiveConnection {
       throw rejection(status, connection);
     }
     try (InputStream in = connection.getInputStream()) {
-      byte[] response = in.readNBytes(Limit.MESSAGE.bytes() + 1);
-      if (response.length > Limit.MESSAGE.bytes()) {
+      byte[] response = in.readNBytes(Limit.MESSAGE.max() + 1);
+      if (response.length > Limit.MESSAGE.max()) {
         throw new IOException("the response is too large");
       }
       return response;

@@ -24,15 +24,11 @@ import java.util.stream.Collectors;
  * collide with the cluster's own attributes, such as {@code standby}.
  */
 public record IncomingMessageMapper(Integration integration, Collection<String> nodes) {
-  /** The maximum size of a message, in characters. */
-  private static final int MAX_MESSAGE_LENGTH = Limit.INTEGRATION_MESSAGE.bytes();
 
   /** The maximum number of attributes that one integration can set on one node. */
   private static final int MAX_ATTRIBUTES = 100;
 
-  private static final int MAX_CHANGES_PER_MESSAGE = 1_000;
   private static final String NAME = "[A-Za-z0-9_.:-]{1,200}";
-  private static final int MAX_VALUE_LENGTH = 1_000;
 
   /**
    * Parses a message. It is either a Prometheus Alertmanager notification, or an object or list of
@@ -43,9 +39,8 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
    * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
   public static List<AttributeChanged> read(Integration integration, String message, Element cib) {
-    if (message.length() > MAX_MESSAGE_LENGTH) {
-      throw new IllegalArgumentException(
-          "the message exceeds " + MAX_MESSAGE_LENGTH + " characters");
+    if (message.length() > Limit.INTEGRATION_MESSAGE.max()) {
+      throw new IllegalArgumentException(Limit.INTEGRATION_MESSAGE.refusal());
     }
     JsonNode json;
     try {
@@ -72,9 +67,8 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
   }
 
   private void requireWithinQuota(List<AttributeChanged> changes, Element cib) {
-    if (changes.size() > MAX_CHANGES_PER_MESSAGE) {
-      throw new IllegalArgumentException(
-          "the message has more than " + MAX_CHANGES_PER_MESSAGE + " changes");
+    if (changes.size() > Limit.INTEGRATION_CHANGES.max()) {
+      throw new IllegalArgumentException(Limit.INTEGRATION_CHANGES.refusal());
     }
     Map<String, Set<String>> names = new HashMap<>();
     for (AttributeChanged change : changes) {
@@ -137,9 +131,8 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
       throw new IllegalArgumentException(
           "invalid attribute name '" + name + "': use letters, digits, _ . : -");
     }
-    if (value != null && value.length() > MAX_VALUE_LENGTH) {
-      throw new IllegalArgumentException(
-          "the value of '" + name + "' is longer than " + MAX_VALUE_LENGTH + " characters");
+    if (value != null && value.length() > Limit.INTEGRATION_VALUE.max()) {
+      throw new IllegalArgumentException("'" + name + "': " + Limit.INTEGRATION_VALUE.refusal());
     }
     if (value != null && value.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException("the value of '" + name + "' has a control character");

@@ -5,7 +5,6 @@ import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.ThreadShortageException;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;
-import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
@@ -42,9 +41,6 @@ public final class ToolServer implements AutoCloseable {
    * limit is slightly longer.
    */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
-
-  /** The limit on the total input size of all concurrent calls by one non-root user. */
-  private static final int USER_INPUT_BYTES = Limit.USER_TOOL_INPUT.bytes();
 
   private static final int CHECKS_PER_TIMEOUT = 20;
 
@@ -115,11 +111,11 @@ public final class ToolServer implements AutoCloseable {
   }
 
   private Semaphore inputBudget(String user) {
-    return inputBudgets.computeIfAbsent(user, any -> new Semaphore(inputLimitBytes(user)));
+    return inputBudgets.computeIfAbsent(user, any -> new Semaphore(inputLimit(user).max()));
   }
 
-  static int inputLimitBytes(String user) {
-    return user.equals(LocalSockets.ROOT) ? LiveClient.FRAME_LIMIT_BYTES : USER_INPUT_BYTES;
+  static Limit inputLimit(String user) {
+    return user.equals(LocalSockets.ROOT) ? Limit.COMMAND : Limit.USER_TOOL_INPUT;
   }
 
   private void identifyAndServe(SocketChannel channel, String account) {
@@ -166,9 +162,7 @@ public final class ToolServer implements AutoCloseable {
     } catch (RemoteProcess.OwnProcessRequired e) {
       process.startOver();
     } catch (RemoteProcess.InputTooLarge e) {
-      process.printError(
-          "The input exceeds the node service's limit of %d MB for all concurrent calls.\n"
-              .formatted(inputLimitBytes(user) >> 20));
+      process.printError("Refused: " + inputLimit(user).refusal() + " for all concurrent calls.\n");
       process.exit(ExitStatus.DATAERR.code());
     } catch (UncheckedIOException e) {
       throw e;

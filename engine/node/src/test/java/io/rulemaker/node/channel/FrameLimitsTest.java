@@ -24,7 +24,7 @@ class FrameLimitsTest {
   void acceptsAFrameAtTheLimitAndNamesTheLimitBeyondIt(Limit limit) throws ProtocolException {
     FrameBuffer frames = new FrameBuffer(limit);
     byte[] chunk = new byte[1 << 20];
-    for (int size = 0; size < limit.bytes(); size += chunk.length) {
+    for (int size = 0; size < limit.max(); size += chunk.length) {
       frames.append(ByteBuffer.wrap(chunk));
     }
     ProtocolException refusal =

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the limits of each role, and that HTTPS applies the same ACLs as the local socket. */
 @Timeout(120)
@@ -148,6 +151,16 @@ class HttpsRolesTest extends HttpsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, HTTP/1.1 100", "1, HTTP/1.1 413"})
+  void acceptsABodyUpToItsLimit(int excess, String status) throws Exception {
+    try (Socket api = connect();
+        Socket command = connect()) {
+      assertEquals(status, announce(api, RECEIVE, sender, Limit.HTTPS_REQUEST.max() + excess));
+      assertEquals(status, announce(command, "/ask", operator, Limit.COMMAND.max() + excess));
+    }
+  }
+
   @Test
   void announcedBodyDoesNotBlockOtherUsers() throws Exception {
     try (Socket socket = connect()) {
@@ -171,7 +184,10 @@ class HttpsRolesTest extends HttpsTest {
                 command.formatted(
                     "ChangeConfiguration",
                     "configuration",
-                    '"' + elements.formatted("<a b='' c='' d=''/>".repeat(250_000)) + '"')))) {
+                    '"'
+                        + elements.formatted(
+                            "<a b='' c='' d=''/>".repeat(Limit.COMMAND_XML.max() / 4))
+                        + '"')))) {
       assertEquals(400, response.statusCode(), response.body());
     }
     assertEquals(List.of(), cluster.receivedCommands);

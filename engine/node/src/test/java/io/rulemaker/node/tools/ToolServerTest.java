@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.agents.AgentEnvironment;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.LocalSockets;
@@ -152,9 +154,11 @@ class ToolServerTest {
   @Test
   void rejectsOversizedInputAndReleasesItsBudget() throws Exception {
     start(process -> process.print("read " + process.readStandardInput().length));
-    int large = ToolServer.inputLimitBytes(USER) * 2 / 3;
-
-    assertEquals(65, run("head -c " + 2 * large + " /dev/zero | cibadmin").exitCode());
+    Limit limit = ToolServer.inputLimit(USER);
+    int large = limit.max() - (64 << 10); // The command line and the environment count too.
+    Result refused = run("head -c " + (limit.max() + 1) + " /dev/zero | cibadmin");
+    assertEquals(65, refused.exitCode());
+    assertTrue(refused.err().contains(limit.refusal()), refused.err());
     for (int call = 0; call < 2; call++) {
       assertEquals("read " + large, run("head -c " + large + " /dev/zero | cibadmin").out());
     }
