@@ -1,6 +1,5 @@
 package io.rulemaker.fencing;
 
-
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.membership.configuration.CibValidator;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class CibValidatorTest {
   void rejectsParametersTooLargeForAgents() {
     assertRejected("value of <nvpair> 'p0' is longer than", withParameter("x".repeat(200_000), 1));
     assertRejected("value of <nvpair> 'p0' is longer than", withParameter("ä".repeat(70_000), 1));
-    assertRejected("resource 'db' have more than", withParameter("x".repeat(100_000), 20));
+    assertRejected(Limit.RESOURCE.refusal(), withParameter("x".repeat(100_000), 20));
   }
 
   private static void assertRejected(String why, String element, String attribute, String value) {
@@ -82,7 +83,7 @@ class CibValidatorTest {
   @Test
   void rejectsNamesThatCannotBeUsedInActions() {
     assertRejected("resource id", "primitive", "id", " ");
-    assertRejected("longer than 500", "primitive", "id", "x".repeat(1_020));
+    assertRejected(Limit.RESOURCE_ID.refusal(), "primitive", "id", "x".repeat(1_020));
     assertRejected("name of <op>", "op", "name", "moni\ntor");
   }
 
