@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -33,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +54,12 @@ class ArchitectureTest {
   /** The modules that are deterministic: no clocks, randomness, threads, sockets or processes. */
   private static final String[] DETERMINISTIC =
       Stream.of("rules", "cib", "scheduler", "controller", "membership", "analysis")
+          .map(module -> "io.rulemaker." + module + "..")
+          .toArray(String[]::new);
+
+  /** The packages that run in the node service and have threads. */
+  private static final String[] SERVICE =
+      Stream.of("agents", "fencing", "transport", "node")
           .map(module -> "io.rulemaker." + module + "..")
           .toArray(String[]::new);
 
@@ -225,6 +233,58 @@ class ArchitectureTest {
           one.getPackage().isAnnotatedWith("org.jspecify.annotations.NullMarked"),
           one.getPackageName());
     }
+  }
+
+  @Test
+  void serviceUsesOnlyPoolsThatSurviveAShortageOfThreads() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(SERVICE)
+        .should()
+        .callCodeUnitWhere(
+            DescribedPredicate.describe("needs a new thread", ArchitectureTest::needsNewThread))
+        .because("FixedPool, ElasticPool and DaemonThread neither lose a task nor hide its failure")
+        .check(product);
+  }
+
+  private static boolean needsNewThread(JavaCall<?> call) {
+    String member = call.getTargetOwner().getName() + "." + call.getName();
+    boolean hasExecutor =
+        call.getTarget().getRawParameterTypes().stream()
+            .anyMatch(type -> type.isEquivalentTo(Executor.class));
+    return member.matches(
+            "java.util.concurrent.(Executors.new\\w+|ScheduledThreadPoolExecutor.<init>)"
+                + "|java.lang.Thread.<init>")
+        || (member.matches("java.util.concurrent.CompletableFuture.(\\w+Async|delayedExecutor)")
+            && !hasExecutor);
+  }
+
+  @Test
+  void onlyListedClassesOfTheServiceLookUpNames() throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (JavaClass one :
+        product.that(resideInAnyPackage(SERVICE).or(resideInAPackage("io.rulemaker.common..")))) {
+      if (one.getAccessesFromSelf().stream().anyMatch(ArchitectureTest::looksUpName)) {
+        found.add(topLevelName(one));
+      }
+    }
+    assertEquals(
+        ServiceReadme.firstColumn("Name lookups"),
+        found,
+        "a lookup can hang, so engine/node/README.md must state on which thread it runs");
+  }
+
+  private static boolean looksUpName(JavaAccess<?> access) {
+    return access
+        .getTarget()
+        .getFullName()
+        .matches(
+            "(java.net.InetAddress.get(ByName|AllByName|LocalHost|(Canonical)?HostName)"
+                + "|java.net.(InetSocketAddress|Socket).<init>.java.lang.String"
+                + "|java.net.InetSocketAddress.getHostName"
+                + "|io.rulemaker.common.HostPort.resolve"
+                + "|jdk.net.ExtendedSocketOptions.SO_PEERCRED"
+                + "|java.nio.file.[\\w.]+\\.(getOwner|owner|group|lookupPrincipal)).*");
   }
 
   @Test

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -83,9 +84,6 @@ public final class WireFormat {
                   .build())
           .reader();
 
-  /** The maximum number of XML tags and attributes in a client's request. */
-  private static final int MAX_REQUEST_XML_ITEMS = 1_000_000;
-
   /** A Jackson mix-in that adds the type name to every message, including nested ones. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
@@ -98,7 +96,10 @@ public final class WireFormat {
     SimpleModule documents = new SimpleModule("documents");
     ElementCodec.addTo(documents);
     TYPES.forEach((name, type) -> documents.registerSubtypes(new NamedType(type, name)));
-    return JsonMapper.builder()
+    // A CIB is a single string, which may exceed Jackson's own limit.
+    StreamReadConstraints limits =
+        StreamReadConstraints.builder().maxStringLength(Limit.MESSAGE.max()).build();
+    return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
         // Write only the components of a record, not derived properties such as isEmpty().
@@ -186,11 +187,8 @@ public final class WireFormat {
     try {
       JsonNode root = REQUEST_READER.readTree(bytes);
       number = root.path("number").asLong();
-      if (xmlItems(root) > MAX_REQUEST_XML_ITEMS) {
-        throw new WireException(
-            "the request exceeds " + MAX_REQUEST_XML_ITEMS + " XML tags and attributes",
-            number,
-            null);
+      if (xmlItems(root) > Limit.COMMAND_XML.max()) {
+        throw new WireException(Limit.COMMAND_XML.refusal(), number, null);
       }
       Optional<Envelope> request = parse(JSON.treeAsTokens(root), MESSAGES, number);
       if (request.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.rulemaker.node.channel;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.ThreadShortageException;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
@@ -64,7 +66,7 @@ public final class LocalServer implements AutoCloseable {
 
   public void start() {
     // The threads of the clients inherit this priority.
-    ThreadPriority.computeThread(this::listen, "local-socket").start();
+    ThreadPriority.computeThread(this::listen, "local-socket").vital().start();
   }
 
   private void listen() {
@@ -82,14 +84,14 @@ public final class LocalServer implements AutoCloseable {
 
   private void admit(SocketChannel channel) throws IOException {
     try {
-      String user = LocalSockets.peerUser(channel);
-      if (LocalSockets.canAcceptClient(user, clients.stream().map(each -> each.user).toList())) {
-        Client client = new Client(user, channel);
-        clients.add(client);
-        client.thread.start();
+      String account = LocalSockets.peerAccount(channel);
+      if (LocalSockets.canAcceptClient(
+          account, clients.stream().map(each -> each.account).toList())) {
+        new Client(account, channel).start();
         return;
       }
-      LOG.warn("Rejected a local connection from user '{}': too many concurrent connections", user);
+      LOG.warn(
+          "Rejected a local connection from user '{}': too many concurrent connections", account);
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot serve a client of local socket '{}': {}", path, e.toString());
     }
@@ -97,10 +99,14 @@ public final class LocalServer implements AutoCloseable {
   }
 
   private final class Client {
-    private final String user;
+    private final String account;
+
+    /** The name of the account, once it has been looked up. */
+    private volatile String user;
+
     private final SocketChannel channel;
     private final Semaphore memory;
-    private final FrameBuffer frames = new FrameBuffer();
+    private final FrameBuffer frames = new FrameBuffer(Limit.COMMAND);
     private final DaemonThread thread = new DaemonThread(this::serve, "local-client");
 
     /** The reply to the current command; empty if the server is closing. */
@@ -109,14 +115,26 @@ public final class LocalServer implements AutoCloseable {
     private int reservedBytes;
     private Future<?> deadline;
 
-    Client(String user, SocketChannel channel) {
-      this.user = user;
+    Client(String account, SocketChannel channel) {
+      this.account = account;
+      this.user = account;
       this.channel = channel;
-      this.memory = user.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
+      this.memory = account.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
+    }
+
+    void start() {
+      clients.add(this);
+      try {
+        thread.start();
+      } catch (ThreadShortageException e) {
+        clients.remove(this);
+        throw e;
+      }
     }
 
     private void serve() {
       try {
+        user = LocalSockets.peerUser(channel, account);
         MemberClient member = members.forUser(user);
         while (server.isOpen()) {
           Envelope request = receive();

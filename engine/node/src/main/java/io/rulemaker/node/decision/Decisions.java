@@ -3,6 +3,7 @@ package io.rulemaker.node.decision;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
@@ -45,7 +46,7 @@ public final class Decisions implements AutoCloseable {
   private List<PolicySource> preloaded;
 
   /** A dedicated thread for compiling policies, so that the member's timers are not delayed. */
-  private final NodeTimers compilations = new NodeTimers(1);
+  private final NodeTimers compilations = new NodeTimers(1, "policies");
 
   /**
    * Loads the policies. {@code timings} supplies the failure detection and fencing times for the
@@ -83,9 +84,10 @@ public final class Decisions implements AutoCloseable {
    * @throws CommandFailure if this node cannot compute decisions, and so must not become leader
    */
   public void start() throws CommandFailure {
-    // Each new thread runs two programs to set its priority, which must not delay a failover.
+
     inputs.start();
-    causes.start();
+    compilations.after(0, ThreadPriority::setCompute);
+
     preloaded = userPolicies();
     String problem = runner.warmUp(preloaded).join();
     if (problem != null) {

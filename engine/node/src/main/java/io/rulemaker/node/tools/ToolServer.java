@@ -1,9 +1,11 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.cib.Limit;
 import io.rulemaker.common.DaemonThread;
-import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.common.ThreadShortageException;
+import io.rulemaker.common.thread.FixedPool;
+import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.node.channel.LocalSockets;
-import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import java.io.IOException;
@@ -17,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -42,9 +42,6 @@ public final class ToolServer implements AutoCloseable {
    */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
-  /** The limit on the total input size of all concurrent calls by one non-root user. */
-  private static final int USER_INPUT_BYTES = 4 << 20;
-
   private static final int CHECKS_PER_TIMEOUT = 20;
 
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
@@ -55,11 +52,7 @@ public final class ToolServer implements AutoCloseable {
   private final ServerSocketChannel server;
   private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
   private final Map<String, Semaphore> inputBudgets = new ConcurrentHashMap<>();
-  private final ScheduledThreadPoolExecutor deadlines =
-      new ScheduledThreadPoolExecutor(
-          1,
-          task -> new DaemonThread(task, "tool-deadlines"),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final FixedPool deadlines = new FixedPool(1, "tool-deadlines").discardingAfterShutdown();
 
   /** Runs one call. */
   @FunctionalInterface
@@ -74,12 +67,11 @@ public final class ToolServer implements AutoCloseable {
     this.timeout = timeout;
     this.handler = handler;
     this.server = LocalSockets.listen(path, group);
-    deadlines.setRemoveOnCancelPolicy(true);
   }
 
   public void start() {
     // The threads that run the tools inherit this priority.
-    ThreadPriority.computeThread(this::listen, "tool-socket").start();
+    ThreadPriority.computeThread(this::listen, "tool-socket").vital().start();
   }
 
   private void listen() {
@@ -100,13 +92,15 @@ public final class ToolServer implements AutoCloseable {
 
   private void admit(SocketChannel channel) {
     try {
-      String user = LocalSockets.peerUser(channel);
-      if (LocalSockets.canAcceptClient(user, List.copyOf(users.values()))) {
-        users.put(channel, user);
-        new DaemonThread(() -> serve(channel, user), "tool-call").start();
+      String account = LocalSockets.peerAccount(channel);
+      if (LocalSockets.canAcceptClient(account, List.copyOf(users.values()))) {
+        users.put(channel, account);
+        new DaemonThread(() -> identifyAndServe(channel, account), "tool-call").start();
         return;
       }
-      new RemoteProcess(channel, user, inputBudget(user)).startOver();
+      new RemoteProcess(channel, account, inputBudget(account)).startOver();
+    } catch (ThreadShortageException e) {
+      LOG.warn("Cannot serve a command-line tool: {}", e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOG.debug(
           "Cannot accept a request from a command-line tool; closing the connection: {}",
@@ -117,11 +111,22 @@ public final class ToolServer implements AutoCloseable {
   }
 
   private Semaphore inputBudget(String user) {
-    return inputBudgets.computeIfAbsent(user, any -> new Semaphore(inputLimitBytes(user)));
+    return inputBudgets.computeIfAbsent(user, any -> new Semaphore(inputLimit(user).max()));
   }
 
-  static int inputLimitBytes(String user) {
-    return user.equals(LocalSockets.ROOT) ? LiveClient.FRAME_LIMIT_BYTES : USER_INPUT_BYTES;
+  static Limit inputLimit(String user) {
+    return user.equals(LocalSockets.ROOT) ? Limit.COMMAND : Limit.USER_TOOL_INPUT;
+  }
+
+  private void identifyAndServe(SocketChannel channel, String account) {
+    try {
+      serve(channel, LocalSockets.peerUser(channel, account));
+    } catch (IOException e) {
+      LOG.debug("Cannot identify the user of a command-line tool: {}", e.toString());
+    } finally {
+      users.remove(channel);
+      disconnect(channel);
+    }
   }
 
   private void serve(SocketChannel channel, String user) {
@@ -148,8 +153,6 @@ public final class ToolServer implements AutoCloseable {
           "Lost the connection to a command-line tool run by user '{}': {}", user, e.getMessage());
     } finally {
       deadline.cancel(false);
-      users.remove(channel);
-      disconnect(channel);
     }
   }
 
@@ -159,9 +162,7 @@ public final class ToolServer implements AutoCloseable {
     } catch (RemoteProcess.OwnProcessRequired e) {
       process.startOver();
     } catch (RemoteProcess.InputTooLarge e) {
-      process.printError(
-          "The input exceeds the node service's limit of %d MB for all concurrent calls.\n"
-              .formatted(inputLimitBytes(user) >> 20));
+      process.printError("Refused: " + inputLimit(user).refusal() + " for all concurrent calls.\n");
       process.exit(ExitStatus.DATAERR.code());
     } catch (UncheckedIOException e) {
       throw e;
