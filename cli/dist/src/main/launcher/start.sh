@@ -88,7 +88,8 @@ start_jvm() {
   classpath=${classpath:0:${#classpath}-1}
   [ -z "$kind" ] || use_class_archive "$kind"
 
-  [ ! /usr/bin/rulemaker -ef "$self" ] || self=rulemaker # the name to print in hints
+  # The name to print in hints.
+  [[ ! /usr/bin/rulemaker -ef $self && $self != /usr/lib/rulemaker/* ]] || self=rulemaker
   export RULEMAKER_LAUNCHER=$self
   set -o noglob
   # shellcheck disable=SC2086  # several options may be given

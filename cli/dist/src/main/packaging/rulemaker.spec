@@ -4,7 +4,7 @@ Release: 1
 Summary: Cluster resource manager with rule-based policies
 License: not stated
 AutoReqProv: no
-Requires: bash coreutils grep /usr/bin/perl perl(strict) util-linux
+Requires: bash coreutils findutils grep /usr/bin/perl perl(strict) util-linux
 Requires: glibc >= %{glibc}
 Requires: libstdc++.so.6()(64bit) libz.so.1()(64bit)
 Recommends: resource-agents fence-agents
@@ -40,6 +40,7 @@ for daemon in %{tree}/usr/lib/rulemaker/commands/pacemaker-*; do
   ln -s "../../lib/rulemaker/commands/${daemon##*/}" %{buildroot}/usr/libexec/pacemaker
 done
 
+%pre -f %{scripts}/preinst
 %post -f %{scripts}/postinst
 %preun -f %{scripts}/prerm
 %postun -f %{scripts}/postrm

@@ -40,6 +40,7 @@ import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.execution.AlertRunner;
 import io.rulemaker.node.execution.LocalWorker;
 import io.rulemaker.node.execution.StartedFiles;
+import io.rulemaker.node.host.RunningRelease;
 import io.rulemaker.node.https.HttpsService;
 import io.rulemaker.node.https.HttpsSwitch;
 import io.rulemaker.node.integration.Integrations;
@@ -227,6 +228,7 @@ public final class NodeService {
       // that service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
+      RunningRelease.publish(config.runtimePath("launcher"));
       Map<String, String> toolVariables =
           AgentTools.install(
               config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath(),

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.harness.lab.DebianRoot;
@@ -22,6 +23,17 @@ import java.util.stream.Stream;
 final class BareHosts {
   private static final int DISK_MEGABYTES = 900;
 
+  private static final String LAST_RELEASE = "6b714a9e5";
+
+  private static final String BUILD_RELEASE =
+      """
+      source=$(mktemp -d)
+      trap 'rm -rf "$source"' EXIT
+      git -C .. archive "$0" | tar -x -C "$source"
+      "$source/package" --deb --force
+      mv "$source"/target/packages/rulemaker_*.deb "$1"
+      """;
+
   private BareHosts() {}
 
   /**
@@ -33,12 +45,24 @@ final class BareHosts {
   }
 
   /**
-   * Returns the Debian package to upgrade from, which the environment variable {@code
-   * PACKAGE_BEFORE} names. The default is the package under test.
+   * Returns the Debian package to upgrade from: the one that the environment variable {@code
+   * PACKAGE_BEFORE} names, or else that of the last release, which is built on first use.
    */
   static Path packagedBefore() throws IOException {
     String before = System.getenv("PACKAGE_BEFORE");
-    return before == null ? packaged() : Path.of(before);
+    if (before != null) {
+      return Path.of(before);
+    }
+    Path file = Path.of("target", "released-" + LAST_RELEASE + ".deb").toAbsolutePath();
+    if (!Files.exists(file)) {
+      Process build =
+          new ProcessBuilder("bash", "-ec", BUILD_RELEASE, LAST_RELEASE, file.toString())
+              .redirectErrorStream(true)
+              .start();
+      String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertEquals(0, build.onExit().join().exitValue(), output);
+    }
+    return file;
   }
 
   /** Returns the package file with the given name pattern and file extension. */

@@ -44,7 +44,6 @@ class PackageLabTest {
   private void bareHosts(int count) throws LabException, IOException {
     lab = BareHosts.boot("package", WebCluster.hosts(count));
     BareHosts.share(lab, BareHosts.packaged(), "after.deb");
-    BareHosts.share(lab, BareHosts.packagedBefore(), "before.deb");
   }
 
   @AfterEach
@@ -81,8 +80,8 @@ class PackageLabTest {
         systemctl enable --now rulemaker
         man rulemaker-cluster | grep -q adopt
         bash -c 'source /usr/share/bash-completion/completions/rulemaker; complete -p rulemaker'
-        ls /var/cache/rulemaker/*.jsa
-        ls /usr/lib/rulemaker/integrations/*http*.jar
+        ls /var/cache/rulemaker/*/*.jsa
+        ls /usr/lib/rulemaker/releases/newest/integrations/*http*.jar
         """);
     settle();
     BareHosts.share(lab, BareHosts.packaged("rulemaker-commands_.*", "deb"), "commands.deb");
@@ -158,7 +157,7 @@ class PackageLabTest {
             .collect(Collectors.joining(" "));
     for (LabHost host : hosts) {
       WebCluster.installWebServer(lab, host.name());
-      lab.run(host.name(), "dpkg", "--install", "/shared/before.deb");
+      lab.run(host.name(), "dpkg", "--install", "/shared/after.deb");
     }
     lab.script(first, "rulemaker cluster init demo " + members);
     Invitations.join(lab, first);

@@ -106,7 +106,8 @@ class UpgradeLabTest {
     String history = hosts.on(FIRST, "rulemaker configure history");
     List<String> power = lab.powerLog();
 
-    upgrade(members);
+    install();
+    restart(members);
 
     assertEquals("start node2", hosts.on(FIRST, "cat /shared/actions"));
     assertEquals(power, lab.powerLog(), "a host was reset");
@@ -120,19 +121,33 @@ class UpgradeLabTest {
     assertTrue(hosts.on(FIRST, "rulemaker fence history").contains(SECOND));
   }
 
-  private void upgrade(List<String> members) throws LabException {
+  /** Installs the package without any preparation, and lets the old services work afterwards. */
+  private void install() throws LabException {
+    for (String host : lab.plan().hostNames()) {
+      lab.runWithin(
+          Duration.ofMinutes(5),
+          host,
+          "apt-get",
+          "install",
+          "--yes",
+          "--reinstall",
+          "/shared/after.deb");
+    }
+    hosts.onAll("pkill -f '[W]orkerMain' || :");
+    hosts.on(
+        FIRST, "rulemaker configure primitive late ocf:test:Held op monitor interval=2s --wait");
+    hosts.await(FIRST, "rulemaker status | grep Healthy");
+  }
+
+  private void restart(List<String> members) throws LabException {
     hosts.on(FIRST, "rulemaker property set maintenance-mode=true");
     for (String host : members) {
       hosts.await(host, "{ rulemaker status || :; } | grep -i maintenance");
     }
     for (String host : lab.plan().hostNames()) {
       String unit = members.contains(host) ? "rulemaker" : "rulemaker-witness";
-      lab.runWithin(
-          Duration.ofMinutes(5),
-          host,
-          "bash",
-          "-ec",
-          "apt-get install --yes --reinstall /shared/after.deb; systemctl restart " + unit);
+      hosts.on(host, "systemctl restart " + unit);
+      hosts.on(host, "test ! -e /usr/lib/rulemaker/runtime");
     }
     hosts.awaitOnline(members.size());
     if (!members.contains(THIRD)) {
