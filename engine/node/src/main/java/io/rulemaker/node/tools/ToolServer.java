@@ -52,7 +52,9 @@ public final class ToolServer implements AutoCloseable {
   private final ServerSocketChannel server;
   private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
   private final Map<String, Semaphore> inputBudgets = new ConcurrentHashMap<>();
-  private final FixedPool deadlines = new FixedPool(1, "tool-deadlines").discardingAfterShutdown();
+  private final FixedPool deadlines =
+      new FixedPool(1, task -> ThreadPriority.computeThread(task, "tool-deadlines"))
+          .discardingAfterShutdown();
 
   /** Runs one call. */
   @FunctionalInterface

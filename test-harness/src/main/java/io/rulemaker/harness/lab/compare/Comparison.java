@@ -73,7 +73,8 @@ public final class Comparison {
 
   /** Returns whether a failover benchmark is selected. */
   public boolean hasFailovers() {
-    return benchmarks.stream().anyMatch(FailoverBenchmark.class::isInstance);
+    return benchmarks.stream()
+        .anyMatch(each -> each instanceof FailoverBenchmark || each instanceof SoftdogBenchmark);
   }
 
   /** Returns the reason why a selected peer cannot run on this machine; empty if all can. */

@@ -21,8 +21,8 @@ record FailoverPhases(FailoverCase failover, Messages messages, FailoverLog log)
 
   static final Messages RULEMAKER =
       new Messages(
-          "Connected members: |Current leader: \\(none\\)",
-          "Connected members: ",
+          "Connected members: |reports that it is off|Current leader: \\(none\\)",
+          "Connected members: |reports that it is off",
           "Current leader: \\w",
           "Decision \\d+: [1-9]\\d* action");
 

@@ -61,6 +61,7 @@ record PerformancePage(Path checkout) {
     ScaleReport scale = new ScaleReport(results);
     String page = Files.readString(file("performance.md"));
     page = replace(page, "failover", failover.tables());
+    page = replace(page, "softdog", SoftdogBenchmark.table(results).toString());
     page = replace(page, "recovery", RecoveryBenchmark.table(results).toString());
     page = replace(page, "scale", scale.tables());
     page = replace(page, "conditions", conditions(results).toString());

@@ -33,6 +33,23 @@ record SoftdogBenchmark(int members, Contender contender) implements Benchmark {
   private static final long LIMIT_MS = 300_000;
   private static final long POLL_MS = 2_000;
 
+  static Table table(Results results) {
+    Table table = new Table(List.of("cluster", "downtime", "range", "runs"));
+    for (SoftdogBenchmark each : ALL) {
+      results.of(each).ifPresent(series -> table.add(each.row(series)));
+    }
+    return table;
+  }
+
+  private List<String> row(Series series) {
+    return List.of(
+        (contender == Contender.PACEMAKER ? "Pacemaker with diskless SBD" : "Rulemaker")
+            + (members == 2 ? ", two members and a witness" : ", three members"),
+        series.headline(Metric.DOWNTIME_MS),
+        series.range(Metric.DOWNTIME_MS),
+        String.valueOf(series.runs().size()));
+  }
+
   @Override
   public String id() {
     return "softdog/" + (members == 2 ? "witness/" : "three/") + contender.id();

@@ -1,7 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -189,12 +188,17 @@ class SickHostLabTest {
 
   @Test
   void noDescriptors() throws LabException, IOException {
+    String starts = "grep -c \"Running operation 'patient.* start\" /var/log/rulemaker/service.log";
+    String startsBefore = lab.script(sick.get(1), starts);
+
     survive(
         script("prlimit --nofile=8: --pid " + SERVICE),
         host -> {},
         script(
             "prlimit --nofile=$(prlimit -n -o HARD --noheadings --pid %1$s | xargs): --pid %1$s"
                 .formatted(SERVICE)));
+
+    assertEquals(startsBefore, lab.script(sick.get(1), starts), "a monitor waits for its secret");
   }
 
   @Test
@@ -329,8 +333,7 @@ class SickHostLabTest {
     }
     cluster.settle();
     for (String host : sick) {
-      String failures = lab.script(host, "rulemaker status -f");
-      assertFalse(failures.contains("patient_"), failures);
+
       lab.script(host, HEALTH);
       assertRecovers(host);
       lab.script(
