@@ -89,6 +89,8 @@ class SimulationRunTest {
     assertMatchesList(
         LongStream.of(2210754), seed -> SimulationRun.run(seed, ClusterShape.WITH_WATCHDOGS, null));
     assertMatchesList(
+        LongStream.of(2212123), seed -> SimulationRun.run(seed, ClusterShape.ANY, null));
+    assertMatchesList(
         LongStream.of(2196244, 2199445, 2207517),
         seed -> LivenessRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** When this member last heard from each node. All times are monotonic, in ms. */
 public final class Contacts {
@@ -16,6 +17,9 @@ public final class Contacts {
 
   /** When this member last led. Before this instance started, anything may have happened. */
   private long ledMs = Long.MIN_VALUE;
+
+  /** When a leader last reported that it is fencing this member; null if it no longer does. */
+  private @Nullable Long targetedMs;
 
   Contacts(LocalNode self, MemberView view) {
     this.self = self;
@@ -30,6 +34,16 @@ public final class Contacts {
   public void recordMessage(String sender) {
     heardMs.put(sender, self.nowMs());
     off.remove(sender);
+  }
+
+  /** Records whether another member's heartbeat names this one as a fencing target. */
+  public void recordTargeted(boolean targeted) {
+    targetedMs = targeted ? self.nowMs() : null;
+  }
+
+  /** Returns whether the last heartbeat named this member as a target, at most this long ago. */
+  public boolean wasTargetedWithin(long ms) {
+    return targetedMs != null && self.nowMs() - targetedMs < ms;
   }
 
   /** Records that a node is lost early, because its fence device reports that it is off. */

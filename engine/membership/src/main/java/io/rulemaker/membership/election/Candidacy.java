@@ -1,5 +1,6 @@
 package io.rulemaker.membership.election;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Candidacy {
   private static final int MAX_RETRIES = 3;
+  private static final long DEFAULT_FENCING_TIMEOUT_MS = 60_000;
 
   /**
    * The maximum time to wait for members to persist their votes if quorum depends on those votes,
@@ -188,6 +190,8 @@ public final class Candidacy {
     long waitMs = contested || won || !election.needsWitness() ? 0 : witness.waitMs();
     if (waitMs > 0) {
       return new Outcome.Retry(waitMs);
+    } else if (election.votes().isEmpty() && mayStillBeFenced()) {
+      return new Outcome.Retry(self.leaseMs());
     }
     // Even with a quorum of votes, retry once if another member has voted in a higher term. That
     // member would otherwise be left out and fenced.
@@ -199,6 +203,20 @@ public final class Candidacy {
           election.otherLeader() != null ? self.leaseMs() : self.leaseMs() / 8 + persistMs);
     }
     return new Outcome.Lead();
+  }
+
+  /**
+   * Returns whether this member has rebooted while a device was acting on it, and could fence its
+   * peer without quorum. The device would then cause a loss that the peer answers in the same way.
+   */
+  private boolean mayStillBeFenced() {
+    Element cib = member.disk().cib();
+    return member.replica().term() == 0
+        && quorum.isIgnoredBy(cib)
+        && member
+            .contacts()
+            .wasTargetedWithin(
+                2 * self.options(cib).durationMs("stonith-timeout", DEFAULT_FENCING_TIMEOUT_MS));
   }
 
   /** Resets the retry state, because this member or another member has become leader. */

@@ -337,6 +337,9 @@ public final class Member implements Participant {
     if (!sender.equals(self.name()) && terms.accepts(sender, message, limit)) {
       member.contacts().recordMessage(sender);
       silence.handleMessage(sender);
+      if (message instanceof MemberMessage.Heartbeat heartbeat) {
+        member.contacts().recordTargeted(heartbeat.fencingTargets().contains(self.name()));
+      }
       if (!(formsQuorum(message) && isAboutToBeFenced())) {
         messages.handle(sender, message);
       }
