@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
 import java.util.List;
 
 /** The secrets to which parameters can refer on this machine. */
@@ -45,6 +46,11 @@ public interface SecretStore {
       }
       throw new IOException("it is not in any of " + directories);
     };
+  }
+
+  /** Returns a store that fails instead of waiting for a hung mount. */
+  default SecretStore timeLimited() {
+    return new TimeLimitedLookup<String, String>(Duration.ofSeconds(10), this::read)::find;
   }
 
   private static String content(Path file) throws IOException {

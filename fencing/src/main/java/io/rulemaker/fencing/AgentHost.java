@@ -1,6 +1,6 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.ProgramState;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
 import java.nio.file.Path;
@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 
 /** The operating system on which fence agents run: either the real one or a simulated one. */
 public interface AgentHost {
-  /** Returns whether a path names an executable file. */
+  /** Returns whether a path may name an executable file. Never waits for a hung mount. */
   default boolean isProgram(Path path) {
-    return AgentSettings.isProgram(path);
+    return ProgramState.mayBeInstalled(path);
   }
 
   /** Returns a future that completes after a delay, or at once on a host without real time. */

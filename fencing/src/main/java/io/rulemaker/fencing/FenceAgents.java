@@ -41,7 +41,7 @@ public final class FenceAgents {
 
   /** Creates an instance whose agents get additional environment variables. */
   public FenceAgents(Path directory, ProcessRunner processes, Map<String, String> additions) {
-    this(directory, new LocalAgentHost(processes), SecretStore.standard(), additions);
+    this(directory, new LocalAgentHost(processes), SecretStore.standard().timeLimited(), additions);
   }
 
   /**

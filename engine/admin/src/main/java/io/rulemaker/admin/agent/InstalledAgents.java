@@ -1,7 +1,10 @@
 package io.rulemaker.admin.agent;
 
+import com.google.common.io.MoreFiles;
 import io.rulemaker.agents.AgentMetadataSource;
 import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.ProgramState;
+import io.rulemaker.agents.TimeLimitedLookup;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.process.ProcessRunner;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +41,9 @@ public final class InstalledAgents implements AutoCloseable {
 
   private static final List<Path> UNITS =
       List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"));
+
+  private static final TimeLimitedLookup<Path, List<Path>> DIRECTORIES =
+      new TimeLimitedLookup<>(Duration.ofMillis(METADATA_TIMEOUT_MS), MoreFiles::listFiles);
 
   private final AgentSettings settings;
   private final Path fenceAgentDirectory;
@@ -92,14 +99,18 @@ public final class InstalledAgents implements AutoCloseable {
 
   /** Returns the providers of OCF agents on this machine. */
   public List<String> providers() {
-    return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory);
+    return names(
+        settings.ocfRoot().resolve("resource.d"), provider -> !entries(provider).isEmpty());
   }
 
   /** Returns the providers on this machine that have an OCF agent of this type, sorted by name. */
   public static List<String> providersOf(String type) {
     AgentSettings settings = AgentSettings.standard();
-    return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory).stream()
-        .filter(provider -> settings.has(new AgentId("ocf", provider, type)))
+    return names(settings.ocfRoot().resolve("resource.d"), provider -> !entries(provider).isEmpty())
+        .stream()
+        .filter(
+            provider ->
+                state(settings, new AgentId("ocf", provider, type)) == ProgramState.INSTALLED)
         .toList();
   }
 
@@ -108,14 +119,15 @@ public final class InstalledAgents implements AutoCloseable {
     return switch (standard) {
       case "ocf" ->
           names(
-              settings.ocfRoot().resolve("resource.d").resolve(provider), AgentSettings::isProgram);
-      case "lsb" -> names(settings.initDirectory(), AgentSettings::isProgram);
+              settings.ocfRoot().resolve("resource.d").resolve(provider),
+              ProgramState::mayBeInstalled);
+      case "lsb" -> names(settings.initDirectory(), ProgramState::mayBeInstalled);
       case "stonith" ->
           Stream.concat(
-                  names(fenceAgentDirectory, AgentSettings::isProgram).stream()
+                  names(fenceAgentDirectory, ProgramState::mayBeInstalled).stream()
                       .filter(name -> name.startsWith("fence_")),
                   GlueAgents.SCRIPT_DIRECTORIES.stream()
-                      .flatMap(directory -> names(directory, AgentSettings::isProgram).stream())
+                      .flatMap(directory -> names(directory, ProgramState::mayBeInstalled).stream())
                       .map(name -> GlueAgents.EXTERNAL_PREFIX + name)
                       .filter(fenceAgents::has))
               .distinct()
@@ -130,14 +142,23 @@ public final class InstalledAgents implements AutoCloseable {
     };
   }
 
-  /** Returns the sorted names of the matching files; empty if the directory does not exist. */
+  private static ProgramState state(AgentSettings settings, AgentId agent) {
+    Path script = settings.script(agent);
+    return script == null ? ProgramState.MISSING : ProgramState.of(script);
+  }
+
+  /** Returns the sorted names of the matching files; empty if the directory cannot be read. */
   private static List<String> names(Path directory, Predicate<Path> wanted) {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> wanted.test(file) && !file.getFileName().toString().startsWith("."))
-          .map(file -> file.getFileName().toString())
-          .sorted()
-          .toList();
+    return entries(directory).stream()
+        .filter(file -> wanted.test(file) && !file.getFileName().toString().startsWith("."))
+        .map(file -> file.getFileName().toString())
+        .sorted()
+        .toList();
+  }
+
+  private static List<Path> entries(Path directory) {
+    try {
+      return DIRECTORIES.find(directory);
     } catch (IOException e) {
       return List.of();
     }
@@ -149,7 +170,7 @@ public final class InstalledAgents implements AutoCloseable {
    */
   public boolean lacks(AgentId agent) {
     return switch (agent.standard()) {
-      case "ocf", "lsb" -> !settings.has(agent);
+      case "ocf", "lsb" -> state(settings, agent) == ProgramState.MISSING;
       case "stonith" -> !fenceAgents.has(agent.type());
       default -> false;
     };
@@ -167,6 +188,9 @@ public final class InstalledAgents implements AutoCloseable {
    *     a single line for the user
    */
   public AgentMetadata metadata(AgentId agent) throws MetadataException {
+    if (state(settings, agent) == ProgramState.UNKNOWN) {
+      throw new MetadataException("reading its file is blocked; check for a hung mount");
+    }
     CompletableFuture<AgentMetadata> answer =
         agent.standard().equals("stonith") ? fenceAgents.metadata(agent.type()) : scripts.of(agent);
     try {

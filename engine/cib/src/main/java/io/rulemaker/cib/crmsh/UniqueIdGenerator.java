@@ -47,7 +47,7 @@ final class UniqueIdGenerator {
   String of(String wanted) throws EditException {
     if (wanted.length() > MAX_LENGTH) {
       throw new EditException(
-          "the ID '%s…' exceeds %d characters; use shorter names, or fewer nested rules"
+          "the derived ID '%s…' exceeds %d characters; use shorter names, or fewer nested rules"
               .formatted(wanted.substring(0, 40), MAX_LENGTH));
     }
     String id = wanted;

@@ -91,6 +91,15 @@ class SickHostLabTest {
       property stonith-enabled=true
       """;
 
+  static final String HANG_MOUNT =
+      """
+      [ -e /dev/fuse ] || mknod /dev/fuse c 10 229
+      exec 3<> /dev/fuse
+      mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0,allow_other silent %s
+      setsid sleep 600 < /dev/null > /dev/null 2>&1 &
+      echo $! > /run/fuse.pid
+      """;
+
   private LiveCluster cluster;
   private Lab lab;
   private List<String> sick;
@@ -238,15 +247,7 @@ class SickHostLabTest {
 
   private void hangMount(String directory) throws LabException, IOException {
     survive(
-        script(
-            """
-            [ -e /dev/fuse ] || mknod /dev/fuse c 10 229
-            exec 3<> /dev/fuse
-            mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0,allow_other silent %s
-            setsid sleep 600 < /dev/null > /dev/null 2>&1 &
-            echo $! > /run/fuse.pid
-            """
-                .formatted(directory)),
+        script(HANG_MOUNT.formatted(directory)),
         this::assertRecovers,
         script("kill $(cat /run/fuse.pid); umount -l " + directory));
   }
