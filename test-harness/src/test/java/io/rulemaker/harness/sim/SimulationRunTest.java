@@ -87,7 +87,8 @@ class SimulationRunTest {
         LongStream.of(2194005, 2197930, 2198239, 2198264),
         seed -> SimulationRun.run(seed, ClusterShape.WITHOUT_POWER_QUERIES, null));
     assertMatchesList(
-        LongStream.of(2210754), seed -> SimulationRun.run(seed, ClusterShape.WITH_WATCHDOGS, null));
+        LongStream.of(2210754, 2212661),
+        seed -> SimulationRun.run(seed, ClusterShape.WITH_WATCHDOGS, null));
     assertMatchesList(
         LongStream.of(2212123), seed -> SimulationRun.run(seed, ClusterShape.ANY, null));
     assertMatchesList(

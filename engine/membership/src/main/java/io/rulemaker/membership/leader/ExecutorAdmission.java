@@ -19,6 +19,7 @@ import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Admits the executors that register with a leader. */
 final class ExecutorAdmission {
@@ -150,8 +151,27 @@ final class ExecutorAdmission {
     // The status may lack these actions, so probe their resources after they have finished.
     request.busyResources().forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
 
+    if (history == null && request.acknowledged() > 0) {
+      // Its attributes are lost with the status, and agents restore promotion scores in a probe.
+      resourcesWithoutFailure(batch)
+          .forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
+    }
     admission.introduce(node, events, () -> acknowledgements.send(node));
     admission.finish();
+  }
+
+  private static Set<String> resourcesWithoutFailure(List<Report> reports) {
+    Map<String, Boolean> succeeded = new LinkedHashMap<>();
+    for (Report report : reports) {
+      if (report.event() instanceof Event.OperationFinished done) {
+        succeeded.merge(
+            done.request().resource(),
+            done.result().exitCode() == done.key().targetRc(),
+            Boolean::logicalAnd);
+      }
+    }
+    succeeded.values().removeIf(all -> !all);
+    return succeeded.keySet();
   }
 
   /**
