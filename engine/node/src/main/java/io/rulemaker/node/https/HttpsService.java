@@ -41,7 +41,7 @@ public final class HttpsService implements AutoCloseable {
   static final int MAX_CONNECTIONS = 1_024;
   private static final int MAX_HEADER_BYTES = 32 * 1_024;
   private static final long RELOAD_INTERVAL_MS = 5_000;
-  private static final long RETRY_INTERVAL_MS = 30_000;
+  private static final long RETRY_INTERVAL_MS = 5_000;
 
   private final HttpsSettings settings;
   private final Supplier<ConsoleSettings> console;
@@ -56,6 +56,12 @@ public final class HttpsService implements AutoCloseable {
   private TaskTimer.Timer next;
   private String lastFailure = "";
   private boolean closed;
+  private Preparation preparation = () -> {};
+
+  /** A step that precedes each attempt to start the server. */
+  interface Preparation {
+    void run() throws IOException;
+  }
 
   /**
    * Creates the service without starting it. Part of the handshake capacity is reserved for the
@@ -81,7 +87,8 @@ public final class HttpsService implements AutoCloseable {
   }
 
   /** Starts the server, retrying periodically if it cannot start now. */
-  public void start() {
+  synchronized void start(Preparation beforeEachAttempt) {
+    preparation = beforeEachAttempt;
     start(ConnectionDeadlines.Timeouts.DEFAULT, new LoginRateLimiter(System::nanoTime));
   }
 
@@ -90,6 +97,7 @@ public final class HttpsService implements AutoCloseable {
       return;
     }
     try {
+      preparation.run();
       ServerTls tls = new ServerTls(settings.certificate());
       server = createServer(tls, timeouts, logins);
       server.start();

@@ -45,20 +45,19 @@ public final class HttpsSwitch implements AutoCloseable {
     stop();
     port = wanted;
     if (port != ConsoleSettings.DISABLED) {
-      createMissingCertificate();
       service = services.apply(host.withDefaultPort(port));
-      service.start();
+      service.start(this::createMissingCertificate);
     }
   }
 
-  private void createMissingCertificate() {
+  private void createMissingCertificate() throws IOException {
     try {
       if (!Files.exists(host.certificate())) {
         ServerCertificate.make(host.certificate(), certificateNames.get());
         LOG.info("Created the self-signed HTTPS certificate '{}'", host.certificate());
       }
     } catch (IOException e) {
-      LOG.error("Cannot create the HTTPS certificate: {}", e.getMessage());
+      throw new IOException("cannot create the certificate", e);
     }
   }
 

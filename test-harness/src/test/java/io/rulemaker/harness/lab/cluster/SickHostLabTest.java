@@ -335,7 +335,7 @@ class SickHostLabTest {
     cluster.settle();
     for (String host : sick) {
 
-      lab.script(host, HEALTH);
+      cluster.await(host + " is healthy", () -> lab.attempt(host, "sh", "-c", HEALTH).succeeded());
       assertRecovers(host);
       lab.script(
           host,
