@@ -31,7 +31,7 @@ final class BareHosts {
       trap 'rm -rf "$source"' EXIT
       git -C .. archive "$0" | tar -x -C "$source"
       "$source/package" --deb --force
-      mv "$source"/target/packages/rulemaker_*.deb "$1"
+      install -D -m 644 "$source"/target/packages/rulemaker_*.deb "$1"
       """;
 
   private BareHosts() {}
@@ -53,7 +53,7 @@ final class BareHosts {
     if (before != null) {
       return Path.of(before);
     }
-    Path file = Path.of("target", "released-" + LAST_RELEASE + ".deb").toAbsolutePath();
+    Path file = Path.of("../target/released", LAST_RELEASE + ".deb").toAbsolutePath();
     if (!Files.exists(file)) {
       Process build =
           new ProcessBuilder("bash", "-ec", BUILD_RELEASE, LAST_RELEASE, file.toString())

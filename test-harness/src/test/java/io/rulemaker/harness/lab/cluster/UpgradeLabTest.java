@@ -133,7 +133,8 @@ class UpgradeLabTest {
           "--reinstall",
           "/shared/after.deb");
     }
-    hosts.onAll("pkill -f '[W]orkerMain' || :");
+    hosts.onAll(
+        "for p in $(pgrep -f '[W]orkerMain'); do kill -9 $p; tail --pid $p -f /dev/null; done");
     hosts.on(
         FIRST, "rulemaker configure primitive late ocf:test:Held op monitor interval=2s --wait");
     hosts.await(FIRST, "rulemaker status | grep Healthy");
