@@ -8,11 +8,11 @@ import java.time.Duration;
 public enum ProgramState {
   INSTALLED,
   MISSING,
-  /** The file system does not answer. A process that runs the file would time out. */
+  /** The file system does not answer. */
   UNKNOWN;
 
   private static final TimeLimitedLookup<Path, Boolean> FILES =
-      new TimeLimitedLookup<>(Duration.ofSeconds(1), AgentSettings::isProgram);
+      new TimeLimitedLookup<>(Duration.ofSeconds(3), AgentSettings::isProgram);
 
   public static ProgramState of(Path file) {
     try {

@@ -52,6 +52,7 @@ public final class InstalledAgents implements AutoCloseable {
   private final ProcessRunner processes;
   private final AgentMetadataSource scripts;
   private final FenceAgents fenceAgents;
+  private final HungFiles hungFiles = new HungFiles();
 
   InstalledAgents(AgentSettings settings, Path fenceAgentDirectory) {
     this(settings, fenceAgentDirectory, null);
@@ -108,9 +109,7 @@ public final class InstalledAgents implements AutoCloseable {
     AgentSettings settings = AgentSettings.standard();
     return names(settings.ocfRoot().resolve("resource.d"), provider -> !entries(provider).isEmpty())
         .stream()
-        .filter(
-            provider ->
-                state(settings, new AgentId("ocf", provider, type)) == ProgramState.INSTALLED)
+        .filter(provider -> isInstalled(settings.script(new AgentId("ocf", provider, type))))
         .toList();
   }
 
@@ -142,9 +141,16 @@ public final class InstalledAgents implements AutoCloseable {
     };
   }
 
-  private static ProgramState state(AgentSettings settings, AgentId agent) {
-    Path script = settings.script(agent);
-    return script == null ? ProgramState.MISSING : ProgramState.of(script);
+  private static boolean isInstalled(Path script) {
+    return script != null && ProgramState.of(script) == ProgramState.INSTALLED;
+  }
+
+  private boolean hangs(AgentId agent) {
+    Path file =
+        agent.isFenceDevice() && FenceAgents.isName(agent.type())
+            ? fenceAgentDirectory.resolve(agent.type())
+            : settings.script(agent);
+    return file != null && hungFiles.contains(file);
   }
 
   /** Returns the sorted names of the matching files; empty if the directory cannot be read. */
@@ -169,11 +175,12 @@ public final class InstalledAgents implements AutoCloseable {
    * returns false for other classes, such as systemd.
    */
   public boolean lacks(AgentId agent) {
-    return switch (agent.standard()) {
-      case "ocf", "lsb" -> state(settings, agent) == ProgramState.MISSING;
-      case "stonith" -> !fenceAgents.has(agent.type());
-      default -> false;
-    };
+    return !hangs(agent)
+        && switch (agent.standard()) {
+          case "ocf", "lsb" -> !settings.has(agent);
+          case "stonith" -> !fenceAgents.has(agent.type());
+          default -> false;
+        };
   }
 
   /** Returns whether the agent's class has metadata that declares parameters. */
@@ -188,7 +195,7 @@ public final class InstalledAgents implements AutoCloseable {
    *     a single line for the user
    */
   public AgentMetadata metadata(AgentId agent) throws MetadataException {
-    if (state(settings, agent) == ProgramState.UNKNOWN) {
+    if (hangs(agent)) {
       throw new MetadataException("reading its file is blocked; check for a hung mount");
     }
     CompletableFuture<AgentMetadata> answer =

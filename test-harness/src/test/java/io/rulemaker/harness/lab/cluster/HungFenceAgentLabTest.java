@@ -50,6 +50,7 @@ class HungFenceAgentLabTest {
               !Collections.disjoint(
                   cluster.nodesOn(leader, "db"), List.of(leader, followers.get(1))));
       lab.script(leader, "timeout 50 rulemaker resource meta power note=1");
+      lab.script(leader, "timeout 50 rulemaker verify");
       lab.script(leader, "kill $(cat /run/fuse.pid)");
     }
   }
