@@ -17,6 +17,7 @@ import io.rulemaker.cib.crmsh.IdPreserver;
 import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
@@ -47,6 +48,7 @@ public final class DocumentChanges {
                 (edit, state) -> {
                   files.addTo(edit.result());
                   new AgentEntries(Cibs.configuration(state.cib()), edit.result()).addMissing();
+                  keepOperatingState(files, Cibs.configuration(state.cib()), edit.result());
                   PolicyChanges.check(
                       context, Cibs.with(state.cib(), edit.result()), files.policies());
                   return "Loaded " + files.name();
@@ -55,9 +57,9 @@ public final class DocumentChanges {
 
   /**
    * Makes the configuration match the files in one change. Keeps the entries that the cluster
-   * maintains, integrations, the console section and, unless the files {@linkplain
-   * ConfigurationFiles#declaresPolicies declare them}, the policies. A dry run also reports the
-   * effect on fault tolerance.
+   * maintains, the {@link OperatingState} that the files do not set, integrations, the console
+   * section and, unless the files {@linkplain ConfigurationFiles#declaresPolicies declare them},
+   * the policies. A dry run also reports the effect on fault tolerance.
    *
    * @throws AdminException if the files contain only single sections or objects, because replacing
    *     the configuration with those would delete everything else
@@ -90,6 +92,29 @@ public final class DocumentChanges {
    * equivalent.
    */
   private static Element declared(ConfigurationFiles files, Element current) throws EditException {
+    Element desired = OperatingState.desired(current);
+    Element declared = declaredOver(files, desired);
+    boolean matches = ConfigurationText.isEquivalent(desired, OperatingState.desired(declared));
+    keepOperatingState(files, current, declared);
+    if (matches
+        && new OperatingState(declared).settings().equals(new OperatingState(current).settings())) {
+      return current;
+    }
+    ConfigurationMerger.keepOrder(declared, current);
+    IdPreserver.restore(declared, current);
+    return declared;
+  }
+
+  private static void keepOperatingState(
+      ConfigurationFiles files, Element current, Element target) {
+    List<String> edited =
+        files.sources().stream().flatMap(each -> each.editedOperatingState().stream()).toList();
+    new OperatingState(current).keepIn(target, edited);
+  }
+
+  /** Returns the content of the files, and what they leave unchanged in a configuration. */
+  private static Element declaredOver(ConfigurationFiles files, Element current)
+      throws EditException {
     Element declared = empty(current);
     if (files.declaresPolicies()) {
       for (PolicySource policy : ConfiguredPolicies.in(current)) {
@@ -102,8 +127,7 @@ public final class DocumentChanges {
     files.addTo(declared);
     Housekeeping.keep(current, declared);
     ConfigurationMerger.keepOrder(declared, current);
-    IdPreserver.restore(declared, current);
-    return ConfigurationText.isEquivalent(current, declared) ? current : declared;
+    return declared;
   }
 
   /**

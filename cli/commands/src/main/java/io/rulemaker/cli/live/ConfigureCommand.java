@@ -16,6 +16,7 @@ import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.OutputFile;
@@ -70,7 +71,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "replace",
       description = {
         "Make the configuration match the files. Like 'load', but also deletes the objects and"
-            + " options that the files omit. Nodes and integrations are kept.",
+            + " options that the files omit. Nodes and integrations are kept, and so are"
+            + " maintenance and standby unless the files set them.",
         "Omitted policies are deleted only if the input includes a directory or a policy."
       })
   static int replace(
@@ -82,7 +84,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "save",
       description =
           "Save the configuration to a file (- for standard output). Writes crmsh statements, or"
-              + " the whole CIB including the status. Omits the console settings and users.")
+              + " the whole CIB including the status. Omits the console settings and users."
+              + " Applying the file later does not restore maintenance or standby.")
   static void save(
       @Mixin LiveSession session,
       @Parameters(
@@ -105,8 +108,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
     ConsoleSettings.removeFrom(cib.child("configuration"));
     String text =
         form.equals("xml")
-            ? CibWriter.write(CibSchema.exported(Cibs.upgraded(cib)))
-            : new CrmshPrinter(Cibs.configuration(cib)).all();
+            ? snapshot(cib)
+            : new CrmshPrinter(OperatingState.desired(Cibs.configuration(cib))).all();
     if (file.equals("-")) {
       session.output.show(Map.of("text", text), text.stripTrailing());
       return;
@@ -118,6 +121,12 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       throw AdminException.cannotWrite(file, e);
     }
     session.output.show(Map.of("file", file));
+  }
+
+  private static String snapshot(Element cib) {
+    Element exported = CibSchema.exported(Cibs.upgraded(cib));
+    OperatingState.markAsSnapshot(exported);
+    return CibWriter.write(exported);
   }
 
   @Command(

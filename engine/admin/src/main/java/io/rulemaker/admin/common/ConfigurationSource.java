@@ -8,6 +8,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,8 @@ public record ConfigurationSource(String name, String text) {
   /**
    * Returns the XML as a configuration. A section or top-level object is wrapped in one, and a
    * complete CIB is first upgraded to the latest schema. The console section is omitted, because an
-   * old copy of it would restore revoked tokens.
+   * old copy of it would restore revoked tokens. So is the operating state that a saved CIB has
+   * merely recorded.
    *
    * @return a new {@code <configuration>} element; null if the text is not XML
    */
@@ -68,6 +70,11 @@ public record ConfigurationSource(String name, String text) {
     Element root = xml();
     Element configuration = root != null && root.is("cib") ? root.child("configuration") : root;
     return configuration != null && configuration.child(ConsoleSettings.SECTION) != null;
+  }
+
+  /** Returns the operating state that was changed or deleted in a CIB after it was saved. */
+  public List<String> editedOperatingState() {
+    return root().equals("cib") ? OperatingState.removeSnapshot(xml()) : List.of();
   }
 
   /** Returns a warning for each obsolete setting that {@link #configuration} omits. */
@@ -88,6 +95,7 @@ public record ConfigurationSource(String name, String text) {
       return root;
     }
     if (root.is("cib")) {
+      OperatingState.removeSnapshot(root);
       Element configuration = Cibs.upgraded(root).child("configuration");
       configuration.detach();
       return configuration;

@@ -57,50 +57,17 @@ public final class AgentEntries {
     ConfigurationTree tree = new ConfigurationTree(target);
     for (Element location : current.childrenOf("constraints", "rsc_location")) {
       if (isFence(location) && tree.find(location.id()) == null) {
-        insertLike(location, target.getOrCreateChild("constraints"), location.copy());
+        Counterparts.insertLike(location, target.getOrCreateChild("constraints"), location.copy());
       }
     }
     for (Element node : current.childrenOf("nodes", "node")) {
       Element other = tree.findNode(node.get("uname", node.id()));
       for (Element pair : node.grandchildren(SET, "nvpair")) {
         if (other != null && isAgentAttribute(pair) && other.pair(SET, pair.get("name")) == null) {
-          insertLike(
-              pair, counterpart(pair.parent(), other), pair.copy().set("id", unusedId(pair)));
+          Counterparts.copyPair(pair, other, target);
         }
       }
     }
-  }
-
-  /** Returns the set of a target node that corresponds to a current set, creating it if needed. */
-  private Element counterpart(Element set, Element node) {
-    Element same = node.child(SET, "id", set.id());
-    if (same != null) {
-      return same;
-    }
-    // Files usually omit set IDs, so match a set that both the file and agents write to by its
-    // content.
-    return node.children(SET).stream()
-        .filter(other -> other.child("rule") == null && sharesName(set, other))
-        .findFirst()
-        .orElseGet(() -> insertLike(set, node, set.copyWithoutChildren().set("id", unusedId(set))));
-  }
-
-  private static boolean sharesName(Element set, Element other) {
-    return set.children("nvpair").stream()
-        .anyMatch(pair -> other.child("nvpair", "name", pair.get("name", "")) != null);
-  }
-
-  /**
-   * Inserts a copy at the position of its original, so that the order does not show as a change.
-   */
-  private static Element insertLike(Element original, Element parent, Element copy) {
-    int position = original.parent().children().indexOf(original);
-    parent.insert(Math.min(position, parent.children().size()), copy);
-    return copy;
-  }
-
-  private String unusedId(Element element) {
-    return new ConfigurationTree(target).unusedId(element.id());
   }
 
   private boolean isFence(Element location) {

@@ -9,6 +9,7 @@ import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event.AttributeChanged;
@@ -68,7 +69,7 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
         cib -> {
           requireCurrent(replacement, cib);
           Element changed = replacement.copy();
-          Element status = changed.getOrCreateChild("status");
+          Element status = changed.getOrCreateChild("status").set(OperatingState.SNAPSHOT, null);
           // The node states of another version are merely outdated, so keep the current ones.
           if (status.child("node_state") == null
               || !CibVersion.of(changed).equals(CibVersion.of(cib))) {
