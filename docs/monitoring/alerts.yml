@@ -3,6 +3,47 @@
 groups:
   - name: rulemaker
     rules:
+      - alert: ServiceDown
+        # A node without quorum cannot know whether the service runs in another partition.
+        expr: max by (job, service) (rulemaker_service_down unless on (job, instance) rulemaker_quorate == 0) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Service {{ $labels.service }} of {{ $labels.job }} is down
+          description: Run 'rulemaker status' for the cause.
+      - alert: ClusterUnhealthy
+        # This is the verdict of 'rulemaker status --simple', so it covers problems without a rule.
+        expr: min by (job) (rulemaker_healthy) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} is not healthy"
+          description: Run 'rulemaker status' to list the problems.
+      - alert: ClusterNotScraped
+        # The second term keeps the alert active for as long as the job has targets.
+        expr: |
+          (
+            group by (job) (last_over_time(rulemaker_quorate[1h]))
+            or group by (job) (last_over_time(ALERTS{alertname="ClusterNotScraped"}[1h])) and on (job) up
+          ) unless on (job) rulemaker_quorate
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No member of {{ $labels.job }} can be scraped
+          description: The cluster may be down, and no other alert can report that. Check its hosts and the scrape errors.
+      - alert: NoClusterScraped
+        expr: absent(rulemaker_quorate) unless on () ALERTS{alertname="ClusterNotScraped"}
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus has no metrics of any Rulemaker cluster
+          description: Check the hosts, the scrape configuration and 'rulemaker cluster console'.
+      - alert: MemberNotScraped
+        expr: up == 0 and on (job) rulemaker_quorate
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Member {{ $labels.instance }} of {{ $labels.job }} cannot be scraped
       - alert: ClusterWithoutQuorum
         expr: max by (job) (rulemaker_quorate) == 0
         for: 30s

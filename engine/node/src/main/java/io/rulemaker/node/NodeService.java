@@ -375,6 +375,7 @@ public final class NodeService {
     watchdog.start(memberTimers);
     if (!config.role().isExecutor()) {
       decisions.start();
+      decisions.reportObstacle(timers, publisher(SafetyWarning.DECISION_OBSTACLE));
       timers.every(WITNESS_CHECK_INTERVAL_MS, network::maintainWitnessConnection);
       timers.every(KeyRevocation.CHECK_INTERVAL_MS, network::checkKeys);
       timers.every(ADDRESS_SUBMIT_INTERVAL_MS, () -> membersFile.submitOwnEdit(loop::ask));

@@ -190,7 +190,7 @@ final class StatusChecker {
 
   /** Checks that a member that reports no problem does not show a powered-off member as online. */
   private void checkHealth(StatusView view, long sinceMs) {
-    boolean ok = Health.check(view.state(), () -> view).text().equals("ok");
+    boolean ok = Health.check(view.state(), view::health).text().equals("ok");
     for (var node : view.cluster().nodes) {
       boolean assumedUp = node.online() || !node.active.isEmpty();
       if (assumedUp && isOff(node.name, sinceMs) && (ok || view.summary().healthy())) {

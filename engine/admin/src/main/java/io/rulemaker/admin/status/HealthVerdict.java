@@ -47,8 +47,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The health of the cluster. The status, its exit code, the metrics and the console all render this
- * verdict.
+ * The health of the cluster. The status, its exit code, {@code /health}, the metrics and the
+ * console all render this verdict.
  */
 public final class HealthVerdict {
   private static final String OUTAGE = "outage";
@@ -57,6 +57,7 @@ public final class HealthVerdict {
   private final Reply.State state;
   private final Cluster cluster;
   private final Uncertainty unknown;
+  private final List<SafetyWarning> safetyWarnings;
   private final List<Problem> problems = new ArrayList<>();
 
   /** The severity of a problem, from most to least severe. */
@@ -108,6 +109,7 @@ public final class HealthVerdict {
     this.state = view.state();
     this.cluster = view.cluster();
     this.unknown = view.uncertainty();
+    this.safetyWarnings = SafetyWarning.of(state, cluster);
     collect();
   }
 
@@ -119,6 +121,32 @@ public final class HealthVerdict {
   /** Returns whether all services run, and nothing needs repair. */
   public boolean healthy() {
     return problems.stream().noneMatch(each -> each.severity == ERROR);
+  }
+
+  /**
+   * Returns the kinds of the safety warnings, and of all other problems that make the cluster
+   * unhealthy. They contain no names.
+   */
+  public List<String> degradations() {
+    return Stream.of(
+            safetyWarnings.stream().map(warning -> warning.kind().id()),
+            Stream.ofNullable(
+                StatusView.uncertainty(state).nodes().isEmpty() ? null : "node-unknown"),
+            problems.stream().filter(each -> each.severity == ERROR).map(Problem::kind))
+        .flatMap(kinds -> kinds)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether a node is unfit to lead, because it cannot store or compute decisions. */
+  public boolean impairs(String node) {
+    return safetyWarnings.stream()
+        .filter(warning -> node.equals(warning.node()))
+        .map(SafetyWarning::kind)
+        .anyMatch(
+            kind ->
+                kind == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE
+                    || kind == SafetyWarning.Kind.CANNOT_DECIDE);
   }
 
   /** Returns whether the cluster is healthy and idle, and has no warning either. */
@@ -239,7 +267,7 @@ public final class HealthVerdict {
 
   private void addSafetyWarnings() {
     Iterator<DisabledPolicy> disabled = PolicyRecord.of(state.cib()).disabled().iterator();
-    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+    for (SafetyWarning warning : safetyWarnings) {
       String subject =
           warning.kind() == SafetyWarning.Kind.POLICY_DISABLED
               ? disabled.next().file()

@@ -27,6 +27,9 @@ public record SafetyWarning(Kind kind, String node, String message) {
   /** The private node attribute that lists a node's overdue monitors. */
   public static final String OVERDUE_MONITORS = "rulemaker-overdue-monitors";
 
+  /** The private node attribute with the reason why a member cannot compute decisions. */
+  public static final String DECISION_OBSTACLE = "rulemaker-decision-obstacle";
+
   private static final SafetyWarning FENCING_DISABLED =
       new SafetyWarning(
           Kind.FENCING_DISABLED,
@@ -45,7 +48,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
     POLICY_DISABLED,
     POLICY_CONFLICT,
     POLICY_ENDANGERS_DATA,
-    MONITOR_OVERDUE;
+    MONITOR_OVERDUE,
+    CANNOT_DECIDE;
 
     /** Returns the stable machine-readable identifier, such as {@code sbd-not-ready}. */
     public String id() {
@@ -75,6 +79,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
     NodeState.privateValues(state.cib(), OVERDUE_MONITORS)
         .forEach((node, monitors) -> warnings.add(overdue(node, monitors)));
+    NodeState.privateValues(state.cib(), DECISION_OBSTACLE)
+        .forEach((node, reason) -> warnings.add(cannotDecide(node, reason)));
     for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
       warnings.add(new SafetyWarning(Kind.POSSIBLE_HOLDER, holder.node(), holder.describe()));
     }
@@ -102,6 +108,15 @@ public record SafetyWarning(Kind kind, String node, String message) {
         ("Monitors are overdue on %s, so the state of their resources is unknown: %s. Check that"
                 + " host for hung mounts and long-running operations.")
             .formatted(node, monitors));
+  }
+
+  private static SafetyWarning cannotDecide(String node, String reason) {
+    return new SafetyWarning(
+        Kind.CANNOT_DECIDE,
+        node,
+        ("%s cannot compute decisions, so it cannot lead a failover (%s). Check its memory, its"
+                + " installation and the log of its service.")
+            .formatted(node, reason));
   }
 
   private static SafetyWarning sbdNotReady(String node, String problem) {

@@ -15,6 +15,7 @@ import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +49,8 @@ public final class DecisionRunner implements AutoCloseable {
   private final AtomicBoolean restartPending = new AtomicBoolean();
   private volatile MemberOutput.Decide newest;
   private volatile List<PolicySource> expected = List.of();
+
+  private volatile String obstacle;
 
   // These fields need no lock, because decisions are computed one at a time.
   private ElementEncoder encoder;
@@ -106,15 +109,22 @@ public final class DecisionRunner implements AutoCloseable {
       if (problem != null) {
         LOG.error(
             "This node cannot compute decisions; retrying in {} ms: {}", RETRY_DELAY_MS, problem);
+        obstacle = problem;
         results.accept(new MemberInput.DeciderUnavailable(problem));
         restartAfter(RETRY_DELAY_MS);
         return;
       }
     }
+    obstacle = null;
     restartPending.set(false);
     if (!worker.isRunning()) {
       requestRestart(); // The new process has already exited.
     }
+  }
+
+  /** Returns why the process cannot be replaced; empty while this node can compute decisions. */
+  Optional<String> obstacle() {
+    return Optional.ofNullable(obstacle);
   }
 
   /** Returns the worker, for analyses that are too short to delay a decision noticeably. */

@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
  */
 public final class Decisions implements AutoCloseable {
   private static final long PRELOAD_INTERVAL_MS = 5_000;
+  private static final long REPORT_INTERVAL_MS = 1_000;
   private static final long MIN_REQUEST_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
   private static final long BACKGROUND_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
@@ -96,6 +98,12 @@ public final class Decisions implements AutoCloseable {
     }
     policies.start(compilations, loop::offer);
     compilations.every(PRELOAD_INTERVAL_MS, this::preload);
+  }
+
+  /** Keeps an attribute set to the reason why this node cannot compute decisions. */
+  public void reportObstacle(NodeTimers timers, AttributePublisher publisher) {
+    timers.every(REPORT_INTERVAL_MS, () -> publisher.set(runner.obstacle().orElse(null)));
+    publisher.start(timers);
   }
 
   /**

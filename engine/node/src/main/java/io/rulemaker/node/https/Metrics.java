@@ -148,6 +148,10 @@ public final class Metrics {
   private void health(HealthVerdict health) {
     gauge("healthy", "Whether the cluster is healthy, as 'status --simple' reports.")
         .flag(health.healthy());
+    Metric kinds = gauge("problem", "The kinds of problems that make the cluster unhealthy.");
+    health.problems().stream()
+        .filter(each -> each.severity() == HealthVerdict.Severity.ERROR)
+        .forEach(each -> kinds.flag(true, "kind", each.kind()));
     Metric down =
         gauge("service_down", "Services that should run and are not known to be running.");
     for (HealthVerdict.Problem outage : health.outages()) {

@@ -10,6 +10,7 @@ import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.HealthVerdict;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
@@ -75,6 +76,10 @@ final class StateCache {
     return read(Entry::view);
   }
 
+  HealthVerdict health() {
+    return read(Entry::health);
+  }
+
   /** Returns the state as a single line of JSON, with the problems first. */
   String json() {
     return read(Entry::json);
@@ -106,6 +111,7 @@ final class StateCache {
     private final long createdNanos = System.nanoTime();
     private final Reply reply;
     private StatusView view;
+    private HealthVerdict health;
     private String json;
 
     Entry(Reply reply) {
@@ -132,6 +138,13 @@ final class StateCache {
         }
       }
       return view;
+    }
+
+    HealthVerdict health() {
+      if (health == null) {
+        health = view().health();
+      }
+      return health;
     }
 
     String json() {

@@ -130,6 +130,10 @@ class HealthVerdictTest {
     String metrics = new String(new Metrics(view, 0, List.of()).text(), StandardCharsets.UTF_8);
     assertEquals(healthy, lines.toString().contains("Healthy"), lines::toString);
     assertEquals(healthy, view.summary().healthy());
+    assertEquals(
+        healthy ? "ok" : "degraded:",
+        Health.check(view.state(), view::health).text().split(" ", 2)[0]);
+    assertEquals(healthy, !metrics.contains("rulemaker_problem{kind=\"outage\"} 1.0"));
     assertEquals(healthy, metrics.contains("rulemaker_healthy 1.0"));
     assertEquals(healthy, !metrics.contains("rulemaker_service_down{service=\"app\""));
     assertEquals(healthy ? "ok" : "outage", view.document().at("/problems/0/kind").asText());

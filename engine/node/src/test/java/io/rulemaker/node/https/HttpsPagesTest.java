@@ -10,6 +10,7 @@ import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.NearMissSummary;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
@@ -222,7 +223,7 @@ class HttpsPagesTest extends HttpsTest {
     Thread.sleep(1_100); // Wait for the one-second state cache to expire.
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());
-    assertEquals("ok\n", answer.body());
+    assertEquals("degraded: outage hint failed joining\n", answer.body());
     assertEquals(405, send(request("/health").DELETE()).statusCode());
     HttpResponse<String> head =
         send(request("/health").method("HEAD", HttpRequest.BodyPublishers.noBody()));
@@ -234,7 +235,7 @@ class HttpsPagesTest extends HttpsTest {
   void healthAndMetricsShowDisabledFencing() throws Exception {
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());
-    assertEquals("degraded: fencing-disabled\n", answer.body());
+    assertEquals("degraded: fencing-disabled outage failed joining\n", answer.body());
     String sample = "rulemaker_safety_warning{kind=\"fencing-disabled\",node=\"\"} 1";
     assertTrue(get("/metrics").body().contains(sample));
   }
@@ -243,7 +244,8 @@ class HttpsPagesTest extends HttpsTest {
   void healthAndMetricsShowUnreachableNodeAsUnknown() throws Exception {
     cluster.members = List.of("n2");
 
-    assertEquals("degraded: fencing-disabled node-unknown\n", send(request("/health")).body());
+    String health = send(request("/health")).body();
+    assertTrue(health.startsWith("degraded: fencing-disabled node-unknown outage "), health);
     String metrics = get("/metrics").body();
     assertTrue(
         metrics.contains("rulemaker_node_unknown{kind=\"member\",node=\"n1\"} 1.0"), metrics);
@@ -258,11 +260,13 @@ class HttpsPagesTest extends HttpsTest {
         .with(new DisabledPolicy("a.drl", "1", false, "it failed"))
         .with(new DisabledPolicy("b.drl", "2", false, "it failed"))
         .writeTo(cluster.cib);
-    assertEquals("degraded: fencing-disabled policy-disabled\n", send(request("/health")).body());
+    String health = send(request("/health")).body();
+    assertTrue(health.startsWith("degraded: fencing-disabled policy-disabled outage "), health);
     String metrics = get("/metrics").body();
     assertTrue(metrics.contains("rulemaker_policy_disabled{file=\"b.drl\""), metrics);
     assertEquals(
-        1, metrics.lines().filter(line -> line.contains("kind=\"policy-disabled\"")).count());
+        1,
+        metrics.lines().filter(line -> line.contains("warning{kind=\"policy-disabled\"")).count());
   }
 
   @Test
@@ -276,6 +280,14 @@ class HttpsPagesTest extends HttpsTest {
 
     assertTrue(metrics.contains("fail_count{node=\"n1\",resource=\"web\"} 3.0\n"), metrics);
     assertTrue(metrics.contains("fail_count{node=\"n1\",resource=\"vip\"} +Inf\n"), metrics);
+  }
+
+  @Test
+  void healthEndpointReportsEveryKindOfProblem() throws Exception {
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "no response"));
+    HttpResponse<String> answer = send(request("/health"));
+    assertEquals(200, answer.statusCode());
+    assertTrue(answer.body().matches("degraded: .*witness-down.*\n"), answer.body());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.rulemaker.harness.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the cluster replaces a leader whose host can no longer start a worker process. */
+/** Tests a member whose host can no longer start a worker process. */
 @Tag("long")
 class BrokenWorkerLabTest {
   private static final String JAVA =
@@ -50,6 +51,38 @@ class BrokenWorkerLabTest {
       assertTrue(
           cluster.lab().run(broken, "find", "/run/", "-name", "Dummy-r.state").contains("r"));
     }
+  }
+
+  @Test
+  void followerWithoutWorkerIsUnhealthyUntilItHasOne() throws LabException {
+    try (LiveCluster cluster =
+        LiveCluster.startWithLongTimeout("undecided", LabPlan.numbered(2), "curl")) {
+      Lab lab = cluster.lab();
+      cluster.load("node1", "primitive power stonith:fence_lab\nproperty stonith-enabled=true\n");
+      cluster.command("node1", "cluster", "console", "enable");
+      String leader = leader(cluster, "node1");
+      String broken = leader.equals("node1") ? "node2" : "node1";
+      for (String host : List.of(leader, broken)) {
+        cluster.await(host + " is healthy", () -> health(lab, host).equals("ok\n200"));
+      }
+
+      lab.run(broken, "mount", "--bind", "/dev/null", JAVA);
+      lab.script(broken, "kill -KILL $(pgrep -f 'io.rulemaker.node.[w]orker')");
+
+      String degraded = "degraded: cannot-decide\n";
+      cluster.await("the check fails", () -> health(lab, broken).equals(degraded + 503));
+      cluster.await("the leader reports it", () -> health(lab, leader).equals(degraded + 200));
+      String summary = lab.script(leader, "rulemaker status --simple || echo exit $?");
+      assertEquals("CLUSTER WARN: cannot-decide: " + broken + "\nexit 1\n", summary);
+
+      lab.run(broken, "umount", JAVA);
+      cluster.await("the node recovers", () -> health(lab, broken).equals("ok\n200"));
+    }
+  }
+
+  private static String health(Lab lab, String host) throws LabException {
+    return lab.attempt(host, "curl", "-skw", "%{http_code}", "https://127.0.0.1:7801/health")
+        .output();
   }
 
   private static String leader(LiveCluster cluster, String host) throws LabException {
