@@ -77,7 +77,7 @@ class ArchitectureTest {
           "AgentTools",
           "Console",
           "DeviceReservation",
-          "KernelSettings",
+          "NeighborCaches",
           "RunningAgents",
           "SbdGuard",
           "ServiceLog",

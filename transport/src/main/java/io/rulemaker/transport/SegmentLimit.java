@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
  * Limits the TCP segments of a server's connections, so that a path that silently drops large
  * packets never stalls them.
  *
- * <p>The kernel's MTU probing is not enough. An accepted connection begins with full segments and
- * adapts only after 3 s, which is longer than the cluster waits for a stalled connection.
+ * <p>The kernel's MTU probing would affect every program on the host, and is not enough. An
+ * accepted connection begins with full segments and adapts only after 3 s, which is longer than the
+ * cluster waits for a stalled connection.
  */
 public final class SegmentLimit {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentLimit.class);

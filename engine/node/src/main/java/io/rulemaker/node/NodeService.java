@@ -40,6 +40,7 @@ import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.execution.AlertRunner;
 import io.rulemaker.node.execution.LocalWorker;
 import io.rulemaker.node.execution.StartedFiles;
+import io.rulemaker.node.host.NeighborCaches;
 import io.rulemaker.node.https.HttpsService;
 import io.rulemaker.node.https.HttpsSwitch;
 import io.rulemaker.node.integration.Integrations;
@@ -90,6 +91,7 @@ public final class NodeService {
 
   private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
   private static final long ADDRESS_SUBMIT_INTERVAL_MS = 5_000;
+  private static final long INTERFACE_CHECK_INTERVAL_MS = 5_000;
   private static final long POLL_INTERVAL_MS = 1_000;
 
   private final NodeClocks clocks = new NodeClocks();
@@ -135,6 +137,10 @@ public final class NodeService {
   /** Answers the client queries that read from disk, which must not delay heartbeats. */
   private final NodeTimers queryTimers = new NodeTimers(1, "history");
 
+  /** Resolves this node's own addresses, which can block. */
+  private final NodeTimers interfaceTimers = new NodeTimers(1, "interfaces");
+
+  private final NeighborCaches neighborCaches;
   private final HttpsSwitch https;
 
   private volatile LossDetection lossDetection;
@@ -277,6 +283,10 @@ public final class NodeService {
     this.watchdog =
         new NodeWatchdog(
             config, current, loop, queryTimers, executor ? () -> false : worker::isIdle);
+    this.neighborCaches =
+        new NeighborCaches(
+            config.bus() instanceof Bus.JGroups ? config.addresses() : List.of(),
+            config.runtimePath("sysctls"));
     this.shutdown = new ServiceShutdown(manager, watchdog);
   }
 
@@ -412,6 +422,9 @@ public final class NodeService {
       stop(exitCode);
       throw new CommandFailure(exitCode, e.getMessage(), e);
     }
+    interfaceTimers.after(0, ThreadPriority::setCompute);
+    interfaceTimers.after(0, neighborCaches::reconcile);
+    interfaceTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
     superviseMemberThread();
     if (manager.watchdogMs() > 0) {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
@@ -572,7 +585,7 @@ public final class NodeService {
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, alertTimers));
-    components.addAll(List.of(worker, sbd, storageProbe, alerts));
+    components.addAll(List.of(worker, sbd, storageProbe, alerts, interfaceTimers, neighborCaches));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
     }

@@ -100,9 +100,6 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
           null);
     }
     addresses = Addresses.own(settings.node(), settings.addresses(), settings.peers());
-    if (!addresses.stream().allMatch(own -> own.getAddress().isLoopbackAddress())) {
-      KernelSettings.enableMtuProbing();
-    }
     NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
     authenticator = new MessageAuthenticator(identity);
     // This also compiles the elliptic curve code before all members begin their handshakes.

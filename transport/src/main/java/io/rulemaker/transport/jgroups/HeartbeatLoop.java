@@ -108,15 +108,12 @@ final class HeartbeatLoop implements FailureDetector.Datagrams {
     }
   }
 
-  /** Returns the MTU of a link's interface, or 0, and prepares an interface that is new. */
+  /** Returns the MTU of a link's interface, or 0. */
   private int readMtu(int link) {
     try {
       InetAddress address = own.get(link).getAddress();
       if (devices[link] == null && !address.isLoopbackAddress()) {
         devices[link] = NetworkInterface.getByInetAddress(address);
-        if (devices[link] != null) {
-          KernelSettings.keepNeighborCache(devices[link], address);
-        }
       }
       return devices[link] == null ? 0 : Math.min(devices[link].getMTU(), MAX_PACKET_BYTES);
     } catch (SocketException e) {

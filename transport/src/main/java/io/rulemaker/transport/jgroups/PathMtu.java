@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Measures the largest packet that reaches one peer on one link, in order to report an MTU black
- * hole. The kernel adapts the TCP connections by itself; see {@link KernelSettings}.
+ * hole. TCP connections avoid it with a {@link io.rulemaker.transport.SegmentLimit}.
  *
  * <p>A search begins with one packet of the interface's MTU, and ends if such a packet is answered.
  * Until then, each round also tries smaller sizes. Sizes are those of IP packets, in bytes.
