@@ -62,7 +62,9 @@ done
 %dir /var/cache/rulemaker
 
 %files commands
+/lib/systemd/system/corosync.service
 /lib/systemd/system/pacemaker.service
+/lib/systemd/system/sbd.service.d
 /lib/systemd/system/rulemaker.service.d
 /usr/sbin/*
 /usr/libexec/pacemaker
