@@ -224,9 +224,15 @@ public final class MemberChanges {
 
   public static Change removeWitness() {
     return context -> {
-      requireAllConnected(context.state());
-      context.note(
-          "Without a witness, two members cannot use watchdog fencing and need fence devices.");
+      int members = requireAllConnected(context.state());
+      if (members == 2) {
+        context.note(
+            "Without a witness, two members cannot use watchdog fencing and need fence devices.");
+      } else if (members % 2 == 0) {
+        context.note(
+            "Without a witness, %s of the %s members are no majority, so the loss of a room with half of them can stop all services."
+                .formatted(members / 2, members));
+      }
       context
           .dependOnWholeConfiguration()
           .edit(

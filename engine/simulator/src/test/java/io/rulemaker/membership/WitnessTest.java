@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a cluster of two members and a witness. */
+/** Tests clusters of two or four members and a witness. */
 class WitnessTest {
   private static final String CIB =
       ScriptedCluster.cib(true)
@@ -215,5 +216,51 @@ class WitnessTest {
     cluster.machine("a").powerOff();
     cluster.settle();
     assertTrue(isQuorate(cluster, "b"), "two_node applies again without the witness");
+  }
+
+  private static ScriptedCluster twoRooms() {
+    ScriptedCluster cluster = new ScriptedCluster(Set.of(), CIB, "a", "b", "c", "d");
+    cluster.startAll();
+    cluster.settle();
+    assertEquals("a b c d witness:w1", voters(cluster, "b"), cluster.describe());
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, b, c", "c, d, a", "a, d, b"})
+  void roomTakesOverFromFailedRoom(String first, String second, String survivor) {
+    ScriptedCluster cluster = twoRooms();
+    cluster.machine(first).powerOff();
+    cluster.machine(second).powerOff();
+    cluster.run(30_000);
+
+    assertTrue(isQuorate(cluster, survivor), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+  }
+
+  @Test
+  void exactlyOneOfTwoSeparatedRoomsKeepsQuorum() {
+    ScriptedCluster cluster = twoRooms();
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a", "b"), List.of("c", "d"));
+    cluster.run(30_000);
+
+    assertTrue(isQuorate(cluster, "a") != isQuorate(cluster, "c"), cluster.describe());
+  }
+
+  @Test
+  void roomWithoutWitnessLosesQuorum() {
+    ScriptedCluster cluster = twoRooms();
+    for (String node : List.of("a", "b", "c", "d")) {
+      cluster.virtual.witness().cut(node, /* receives= */ false, /* answers= */ false);
+    }
+    cluster.fencingWorks(false);
+    cluster.machine("d").powerOff();
+    cluster.run(30_000);
+    assertTrue(isQuorate(cluster, "a"), cluster.describe());
+
+    cluster.machine("c").powerOff();
+    cluster.run(30_000);
+    assertFalse(isQuorate(cluster, "a"), cluster.describe());
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The witness, which provides a third vote to two-member clusters: the server, and a member's
+ * The witness, which breaks the tie between an even number of members: the server, and a member's
  * connection to it.
  */
 package io.rulemaker.transport.witness;

@@ -70,7 +70,7 @@ public final class InitCommand implements Callable<Integer> {
       names = "--witness",
       paramLabel = "HOST[:PORT]",
       description =
-          "Address of the witness for a two-member cluster: a third machine that runs 'rulemaker"
+          "Address of the witness for an even number of members: a machine that runs 'rulemaker"
               + " witness run'.")
   private String witness;
 
@@ -126,7 +126,7 @@ public final class InitCommand implements Callable<Integer> {
   private List<String> fencingAdvice(int memberCount) {
     if (witness != null) {
       return List.of(
-          "Once both members are online, configure fence devices or run '%s cluster watchdog enable'"
+          "Once all members are online, configure fence devices or run '%s cluster watchdog enable'"
               .formatted(ClusterCommand.launcher()));
     } else if (memberCount == 2) {
       return List.of(

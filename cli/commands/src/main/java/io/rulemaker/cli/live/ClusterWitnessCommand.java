@@ -10,13 +10,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Manages the witness, which provides the third vote in a two-member cluster. */
+/** Manages the witness, which breaks the tie in a cluster with an even number of members. */
 @Command(
     name = "witness",
     description =
-        "Manage the witness, the third vote in a two-node cluster. The witness runs on a"
-            + " third machine ('rulemaker witness run'). If the two nodes are partitioned, at"
-            + " most one of them keeps quorum. 'rulemaker status' shows the state of the"
+        "Manage the witness, the tie-breaking vote for an even number of members. It runs on a"
+            + " separate machine ('rulemaker witness run'). If the members split in half, at"
+            + " most one half keeps quorum. 'rulemaker status' shows the state of the"
             + " witness.")
 public final class ClusterWitnessCommand extends ClusterChangeCommand {
   private static final int CONNECT_TIMEOUT_MS = 5_000;

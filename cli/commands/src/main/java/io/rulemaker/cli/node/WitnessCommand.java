@@ -27,12 +27,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Manages the witness, which provides the third vote in two-member clusters. */
+/** Manages the witness, which breaks the tie in clusters with an even number of members. */
 @Command(
     name = "witness",
     description = {
-      "Run a witness, the tie-breaker for two-node clusters. If the nodes are partitioned, the"
-          + " witness votes for only one of them. It runs on a third machine, needs very few"
+      "Run a witness, the tie-breaker for an even number of members. If they split in half, the"
+          + " witness votes for only one half. It runs on a separate machine, needs very few"
           + " resources, and serves the clusters that you enroll.",
       "  on the third machine:  rulemaker witness run",
       "  on either member:      rulemaker cluster keys list --own",

@@ -417,4 +417,12 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
     assertTrue(xml.contains("status=\"failed\""), xml);
     assertFalse(xml.contains("assumed"), xml);
   }
+
+  @Test
+  void witnessRemovalWarnsFourMembersAboutTheLossOfARoom() {
+    cluster.cib.child("configuration").child("nodes").add("node", "4").set("uname", "n4");
+    cluster.members = List.of("n1", "n2", "n3", "n4");
+
+    assertTrue(ok("cluster", "witness", "remove").contains("2 of the 4 members"), output);
+  }
 }

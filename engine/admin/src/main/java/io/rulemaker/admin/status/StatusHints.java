@@ -105,6 +105,8 @@ record StatusHints(Reply.State state, Cluster cluster) {
           "If the missing members and the witness are permanently lost, see the troubleshooting guide.";
     } else if (state.voting().witness() != null && members.size() <= 2) {
       advice = "One member alone needs the vote of the witness.";
+    } else if (state.voting().witness() != null && 2 * state.members().size() == members.size()) {
+      advice = "Half of the members need the vote of the witness.";
     } else if (members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true)) {
       advice =
           "If you have verified that it is powered off, run 'rulemaker fence confirm "

@@ -4,16 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests two hosts with watchdogs, a witness and no fence device. {@code lab bench safety --stack
- * rulemaker-witness} covers many more faults.
+ * Tests two or four hosts with watchdogs, a witness and no fence device. {@code lab bench safety
+ * --stack rulemaker-witness} covers many more faults.
  */
 @Tag("system")
 class WitnessLabTest {
@@ -22,7 +25,7 @@ class WitnessLabTest {
   /** Returns the hosts on which the resource actually runs. */
   private static List<String> owners(LiveCluster cluster) throws LabException {
     List<String> owners = new ArrayList<>();
-    for (String host : List.of("node1", "node2")) {
+    for (String host : cluster.lab().plan().hostNames()) {
       if (cluster.lab().isOn(host)
           && cluster.lab().attempt(host, "test", "-e", STATE).succeeded()) {
         owners.add(host);
@@ -32,10 +35,14 @@ class WitnessLabTest {
   }
 
   private static LiveCluster start() throws LabException {
+    return start(2);
+  }
+
+  private static LiveCluster start(int members) throws LabException {
     return LiveCluster.start(
         "witness",
         RulemakerStack.withWitness().withShortTimeout(),
-        LabPlan.numbered(2),
+        LabPlan.numbered(members),
         "/usr/lib/ocf/resource.d/heartbeat/Dummy");
   }
 
@@ -96,6 +103,42 @@ class WitnessLabTest {
         assertFalse(cluster.lab().attempt(host, "rulemaker", "status").succeeded());
       }
       assertEquals(List.of(), owners(cluster));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("long")
+  void oneOfTwoRoomsKeepsTheResource(boolean powerFails) throws LabException {
+    try (LiveCluster cluster = start(4)) {
+      startResource(cluster);
+      Lab lab = cluster.lab();
+      List<String> hosts = lab.plan().hostNames();
+      List<String> active =
+          hosts.indexOf(owners(cluster).get(0)) < 2 ? hosts.subList(0, 2) : hosts.subList(2, 4);
+      List<String> other = hosts.stream().filter(host -> !active.contains(host)).toList();
+      for (String host : active) {
+        if (powerFails) {
+          lab.powerOff(host);
+        }
+        for (String peer : other) {
+          lab.network().cut(host, peer);
+        }
+      }
+
+      cluster.await(
+          "one room has fenced the other, and runs r",
+          () -> {
+            List<String> owners = owners(cluster);
+            assertTrue(owners.size() < 2, "r runs on " + owners);
+            if (owners.isEmpty()) {
+              return false;
+            }
+            String status = lab.attempt(owners.get(0), "rulemaker", "status").output();
+            List<String> lost = active.contains(owners.get(0)) ? other : active;
+            return status.contains("partition with quorum")
+                && status.contains("OFFLINE: [ " + String.join(" ", lost) + " ]");
+          });
     }
   }
 }
