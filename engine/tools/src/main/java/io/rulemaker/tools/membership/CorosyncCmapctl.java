@@ -1,7 +1,10 @@
 package io.rulemaker.tools.membership;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.QuorumStatus;
 import io.rulemaker.controller.NodeIndexes;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.List;
@@ -78,6 +81,7 @@ public final class CorosyncCmapctl extends CorosyncTool {
     indexes
         .byName()
         .forEach((name, index) -> collect(members, members.named(name), "nodelist.node." + index));
+    collectTimeouts(members);
     QuorumStatus quorum = QuorumStatus.of(members.state());
     put("nodelist.local_node_pos", "u32", indexes.byName().get(members.local().name()));
     put("quorum.provider", "str", "corosync_votequorum");
@@ -98,6 +102,21 @@ public final class CorosyncCmapctl extends CorosyncTool {
     String runtime = "runtime.members." + node.id();
     put(runtime + ".ip", "str", rings);
     put(runtime + ".status", "str", members.isConnected(node) ? "joined" : "left");
+  }
+
+  /**
+   * Divides the tolerated silence as Corosync does by default, where consensus is 1.2 times token.
+   * An adopted cluster thus reports the timeouts that it had.
+   */
+  private void collectTimeouts(MemberView members) {
+    ClusterProperties properties = ClusterProperties.of(members.state().cib(), Cibs.nowSeconds());
+    long toleratedMs =
+        LossDetection.configured(properties::value).orElse(LossDetection.DEFAULT).toleratedMs();
+    long tokenMs = Math.round(toleratedMs / 2.2);
+    for (String prefix : List.of("totem.", "runtime.config.totem.")) {
+      put(prefix + "token", "u32", tokenMs);
+      put(prefix + "consensus", "u32", toleratedMs - tokenMs);
+    }
   }
 
   private void put(String key, String type, Object text) {

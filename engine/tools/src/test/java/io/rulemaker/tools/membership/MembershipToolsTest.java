@@ -34,7 +34,7 @@ class MembershipToolsTest {
     "crmadmin -Pq, running",
     "corosync-cfgtool -sb, 'Local node ID 1, transport tcp|LINK ID 0 tcp|\taddr\t= n1|\tstatus\t= n31'",
     "corosync-cmapctl -g runtime.members.3.status, runtime.members.3.status (str) = left",
-    "corosync-cmapctl -q nodelist.node.1.n totem, n2|2|demo"
+    "corosync-cmapctl -q nodelist.node.1.n totem.cluster, n2|2|demo"
   })
   void printsMembershipInExpectedFormat(String line, String expected) {
     assertEquals(expected.replace('|', '\n') + "\n", calls.output(line));
@@ -46,7 +46,7 @@ class MembershipToolsTest {
     "crm_node -R n3, 64",
     "crmadmin -S n3, 102",
     "corosync-cfgtool -R, 1",
-    "corosync-cmapctl -g totem.token, 1",
+    "corosync-cmapctl -g totem.max_messages, 1",
     "corosync-quorumtool -e 1, 1"
   })
   void rejectsInvalidRequestWithExpectedExitCode(String line, int code) {
@@ -124,5 +124,16 @@ class MembershipToolsTest {
         report.substring(report.indexOf("Nodes:")));
     calls.cluster.quorate = false;
     assertEquals(2, calls.run("corosync-quorumtool").code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"67s, 30000, 36000", "7600ms, 3000, 3600", "12s, 5000, 6000"})
+  void reportsLossDetectionAsTokenAndConsensus(String lossDetection, int token, int consensus) {
+    calls.output("crm_attribute --name loss-detection --update " + lossDetection);
+    assertEquals(
+        "runtime.config.totem.token (u32) = %s\nruntime.config.totem.consensus (u32) = %s\n"
+            .formatted(token, consensus),
+        calls.output(
+            "corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus"));
   }
 }
