@@ -18,6 +18,7 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.NumericIds;
 import io.rulemaker.tools.common.ToolException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +38,8 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
 
   @Override
   public Element read() {
-    return CibSchema.presented(admin.state().cib());
+    Element cib = admin.state().cib();
+    return new NumericIds(cib).presented(CibSchema.presented(cib));
   }
 
   @Override
@@ -123,7 +125,9 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
           context.editAsStep(
               (draft, state) -> {
                 Element cib = CibSchema.presented(state.cib());
-                Element changed = CibXml.withoutComments(edit.apply(cib));
+                NumericIds ids = new NumericIds(state.cib());
+                Element changed =
+                    ids.stored(CibXml.withoutComments(edit.apply(ids.presented(cib))));
                 requireAcceptable(cib, changed);
                 List<AttributeChanged> attributes =
                     StatusEdit.attributeChanges(cib, changed)

@@ -7,6 +7,7 @@ import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.NumericIds;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
@@ -126,7 +127,8 @@ public final class CrmNode extends Tool {
   }
 
   private Reply.State state() {
-    return call.live().admin().state();
+    Reply.State state = call.live().admin().state();
+    return state.with(new NumericIds(state.cib()).presented(state.cib()), state.notes());
   }
 
   private static KnownNode find(Reply.State state, Predicate<KnownNode> condition) {

@@ -4,10 +4,12 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.report.XmlNode;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.NumericIds;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
@@ -145,7 +147,7 @@ public final class Crmadmin extends Tool {
 
   private void printNodes(String types) {
     List<KnownNode> nodes =
-        KnownNode.configured(call.admin().state().cib()).stream()
+        KnownNode.configured(presentedCib()).stream()
             .filter(node -> types.isEmpty() || types.contains("all") || types.contains(node.type()))
             .toList();
     XmlNode list = output.xml().add("nodes");
@@ -168,5 +170,10 @@ public final class Crmadmin extends Tool {
     return export
         ? "export %s=%s".formatted(node.name(), node.id())
         : "%s node: %s (%s)".formatted(node.type(), node.name(), node.id());
+  }
+
+  private Element presentedCib() {
+    Element cib = call.admin().state().cib();
+    return new NumericIds(cib).presented(cib);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
@@ -135,5 +136,20 @@ class MembershipToolsTest {
             .formatted(token, consensus),
         calls.output(
             "corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus"));
+  }
+
+  @Test
+  void presentsNumericIdWithoutStoringIt() {
+    calls.cluster.cib.set("members", "next=3 n1#0= n2#1= n3#2=");
+    Element nodes = calls.cluster.cib.child("configuration").child("nodes");
+    nodes.child("node", "uname", "n2").set("id", "n2");
+    nodes.child("node", "uname", "n3").set("id", "2");
+
+    assertEquals("1 n1 member\n3 n2 member\n2 n3 lost\n", calls.output("crm_node -l"));
+    assertTrue(calls.output("cibadmin -Q -o nodes").contains("id=\"3\" uname=\"n2\""));
+
+    calls.output("cibadmin --modify -o nodes -X <node\tid='3'\tdescription='edited'/>");
+    Element stored = Cibs.nodes(calls.cluster.cib).get(1);
+    assertEquals(List.of("n2", "edited"), List.of(stored.id(), stored.get("description")));
   }
 }

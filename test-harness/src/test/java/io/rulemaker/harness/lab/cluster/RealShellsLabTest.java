@@ -88,6 +88,18 @@ class RealShellsLabTest {
     assertTrue(run("crm_resource -r c -W 2>&1").contains("NOT running"));
   }
 
+  @Test
+  void crmshEndsStandbyOfNodeWithoutNumericId() throws LabException {
+    run("rulemaker configure load '<node id=\"node2\" uname=\"node2\"/>'");
+    cluster.settle();
+    run("rulemaker node standby node2");
+    assertTrue(run("crm_mon -1").contains("standby"));
+
+    run("crm node online node2");
+
+    assertFalse(run("crm_mon -1").contains("standby"));
+  }
+
   private static void assertRunsOn(String resource, String node) throws LabException {
     cluster.settle();
     String location = run("crm_resource -W -r " + resource + " 2>&1");
