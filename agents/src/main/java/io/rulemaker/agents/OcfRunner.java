@@ -34,7 +34,9 @@ record OcfRunner(AgentSettings settings, ProcessRunner processes, SecretStore st
       whenDone.accept(OperationResult.error(secrets.problem().get()));
       return;
     }
-    List<String> command = List.of(script.toString(), request.task());
+    List<String> command =
+        AgentCommand.of(
+            script, request.task(), settings.environment().getOrDefault("HA_SBIN_DIR", ""));
     ProcessSpec spec =
         new ProcessSpec(
             command,
