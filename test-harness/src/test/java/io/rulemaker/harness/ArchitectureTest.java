@@ -71,6 +71,7 @@ class ArchitectureTest {
           "ArchiveWriter",
           "OutputFile",
           "KeyFiles", // It opens only an empty lock file directly.
+          "CibCopy", // It must not follow links, and each start writes its file again.
           "ConfinedProgram", // It writes only a temporary file.
 
           // These classes write to devices, pipes, sysctls, or files in /run, which do not persist.

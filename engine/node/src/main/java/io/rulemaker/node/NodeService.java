@@ -25,8 +25,10 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
+import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalServer;
 import io.rulemaker.node.config.Bus;
+import io.rulemaker.node.config.CibCopy;
 import io.rulemaker.node.config.ConfigWatch;
 import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.DataMount;
@@ -137,9 +139,10 @@ public final class NodeService {
   /** Answers the client queries that read from disk, which must not delay heartbeats. */
   private final NodeTimers queryTimers = new NodeTimers(1, "history");
 
-  /** Resolves this node's own addresses, which can block. */
-  private final NodeTimers interfaceTimers = new NodeTimers(1, "interfaces");
+  /** Maintains the host's interfaces and the copy of the CIB, which can block. */
+  private final NodeTimers hostTimers = new NodeTimers(1, "host");
 
+  private final CibCopy cibCopy = new CibCopy();
   private final NeighborCaches neighborCaches;
   private final HttpsSwitch https;
 
@@ -398,6 +401,7 @@ public final class NodeService {
     disk.start();
     timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     queryTimers.after(0, ThreadPriority::setCompute);
+    hostTimers.after(0, ThreadPriority::setCompute);
     server.start();
     tools.start();
     sbd.start(timers);
@@ -422,14 +426,21 @@ public final class NodeService {
       stop(exitCode);
       throw new CommandFailure(exitCode, e.getMessage(), e);
     }
-    interfaceTimers.after(0, ThreadPriority::setCompute);
-    interfaceTimers.after(0, neighborCaches::reconcile);
-    interfaceTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
+    hostTimers.after(0, neighborCaches::reconcile);
+    hostTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
+    hostTimers.every(POLL_INTERVAL_MS, this::updateCibCopy);
     superviseMemberThread();
     if (manager.watchdogMs() > 0) {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
+  }
+
+  private void updateCibCopy() {
+    // pcs reaches only the service with the default socket.
+    if (!config.role().isExecutor() && config.socket().equals(LiveClient.SOCKET)) {
+      cibCopy.update(current.cib());
+    }
   }
 
   private static void raisePriority() {
@@ -527,6 +538,7 @@ public final class NodeService {
       decisions.onConfigurationChanged();
       watchdog.onConfigurationChanged();
       disk.store(request);
+      hostTimers.after(0, this::updateCibCopy);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(membersFile.effective(update.members()));
       fileTimers.after(0, () -> corosyncFile.write(update.members()));
@@ -585,7 +597,7 @@ public final class NodeService {
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, alertTimers));
-    components.addAll(List.of(worker, sbd, storageProbe, alerts, interfaceTimers, neighborCaches));
+    components.addAll(List.of(worker, sbd, storageProbe, alerts, hostTimers, neighborCaches));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
     }

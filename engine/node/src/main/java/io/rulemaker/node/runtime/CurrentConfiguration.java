@@ -67,6 +67,11 @@ public final class CurrentConfiguration {
     }
   }
 
+  /** Returns the stored CIB, which must not be modified; null if there is none. */
+  public synchronized Element cib() {
+    return cib;
+  }
+
   public synchronized Optional<String> witness() {
     if (witness == null && cib != null) {
       witness = ClusterProperties.of(cib, clock.nowSeconds()).text("witness");

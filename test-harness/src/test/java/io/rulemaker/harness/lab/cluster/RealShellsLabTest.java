@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -98,6 +99,20 @@ class RealShellsLabTest {
     run("crm node online node2");
 
     assertFalse(run("crm_mon -1").contains("standby"));
+  }
+
+  @Test
+  void pcsBacksUpTheCurrentConfiguration() throws LabException {
+    run("pcs property set batch-limit=17");
+    String backup = "pcs config backup | tar -xjO cib.xml";
+    cluster.await(
+        "the backup has the change",
+        () -> cluster.lab().attempt(HOST, "sh", "-c", backup).output().contains("batch-limit"));
+    run(backup + " > /root/cib.xml; pcs property set batch-limit=3");
+
+    run("rulemaker configure replace /root/cib.xml");
+
+    assertEquals("17", run("rulemaker property get batch-limit").strip());
   }
 
   private static void assertRunsOn(String resource, String node) throws LabException {
