@@ -11,8 +11,11 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.edit.OptionAliases;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -192,6 +195,8 @@ public final class Adoption {
   public static Change finish(Element former, boolean force, int seconds) {
     return context -> {
       attributes(former).forEach((node, values) -> restoreAttributes(context, node, values));
+      AdoptedTickets.missing(former, context.state().cib())
+          .forEach(ticket -> restoreTicket(context, ticket));
       List<String> moved = moved(former, () -> context.state().cib(), seconds);
       requireNone(context, "Resources have moved", moved, force);
       requireNone(context, "The cluster would take actions", actions(context.state().cib()), force);
@@ -213,6 +218,17 @@ public final class Adoption {
         (name, value) ->
             NodeChanges.setTransient(
                 context, node, name, value, "Restored " + name + "=" + value + " on " + node));
+  }
+
+  private static void restoreTicket(ChangeContext context, Element state) {
+    Map<String, String> others = new TreeMap<>();
+    state.forEachAttribute(others::put);
+    others.keySet().removeIf(name -> !Event.TicketChanged.isAttributeName(name));
+    Boolean granted = Booleans.parse(others.remove("granted")).orElse(null);
+    Boolean standby = Booleans.parse(others.remove("standby")).orElse(null);
+    context.submit(
+        new Command.SubmitEvent(new Event.TicketChanged(state.id(), granted, standby, others)),
+        "Restored ticket " + state.id());
   }
 
   private static void requireNone(

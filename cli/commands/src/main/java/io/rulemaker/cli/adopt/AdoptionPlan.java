@@ -73,7 +73,7 @@ public final class AdoptionPlan {
             .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
     if (runsBooth) {
       findings.note(
-          "tickets are not copied: booth must grant them again before --finish, with the crm_ticket"
+          "the tickets of booth are not copied: it must grant them again before --finish, with the crm_ticket"
               + " of the package rulemaker-commands (docs/how-to/adopt.md)");
     }
   }

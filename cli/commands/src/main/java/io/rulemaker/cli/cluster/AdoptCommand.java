@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import io.rulemaker.admin.AdoptedTickets;
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.ChangeOptions;
@@ -15,6 +16,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.AdoptionReport;
 import io.rulemaker.cli.adopt.HostSettings;
@@ -323,6 +325,7 @@ public final class AdoptCommand implements Callable<Integer> {
     run("crm_resource", "--wait", "--timeout=60s");
     Element left = read(cluster.beside(HANDBACK_CIB_FILE));
     Adoption.attributes(left).forEach(this::restoreAttributes);
+    AdoptedTickets.missing(left, running()).forEach(this::restoreTicket);
     List<String> moved = Adoption.moved(left, this::running, TIMEOUT_SECONDS);
     if (!moved.isEmpty() && !force) {
       throw CONDITION_NOT_MET.exception(
@@ -344,6 +347,16 @@ public final class AdoptCommand implements Callable<Integer> {
     values.forEach(
         (name, value) ->
             run("attrd_updater", "--node=" + node, "--name=" + name, "--update=" + value));
+  }
+
+  private void restoreTicket(Element state) {
+    String ticket = "--ticket=" + state.id();
+    if (Booleans.isTrue(state.get("standby"))) {
+      run("crm_ticket", ticket, "--standby");
+    }
+    if (Booleans.isTrue(state.get("granted"))) {
+      run("crm_ticket", ticket, "--grant", "--force");
+    }
   }
 
   private void maintenance(String... change) {

@@ -12,10 +12,14 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +92,45 @@ class AdoptionTest extends LiveConnectionTest {
     blind.child("status").removeChildren(child -> true);
     Iterator<Element> known = List.of(blind, cluster.cib).iterator();
     assertEquals(List.of(), Adoption.moved(former, known::next, 60));
+  }
+
+  private static Element ticket(Element cib) {
+    return cib.child("status")
+        .getOrCreateChild("tickets")
+        .getOrCreateChild("ticket_state", "sales");
+  }
+
+  private List<Event> ticketChangesOfFinish() {
+    cluster.receivedCommands.clear();
+    session.apply(Adoption.finish(former, false, 0));
+    return cluster.receivedCommands.stream()
+        .flatMap(
+            each -> Stream.ofNullable(each instanceof Command.SubmitEvent it ? it.event() : null))
+        .filter(Event.TicketChanged.class::isInstance)
+        .toList();
+  }
+
+  @Test
+  void keepsGrantedTicketWithItsAttributes() {
+    ticket(former).set("granted", "true").set("standby", "true").set("site", "a");
+
+    assertEquals(
+        List.of(new Event.TicketChanged("sales", true, true, Map.of("site", "a"))),
+        ticketChangesOfFinish());
+  }
+
+  @Test
+  void doesNotGrantTicketThatWasRevokedDuringHandover() {
+    ticket(former).set("granted", "true");
+    ticket(cluster.cib).set("granted", "false");
+
+    assertEquals(List.of(), ticketChangesOfFinish());
+  }
+
+  @Test
+  void leavesTicketOfBoothToBooth() {
+    ticket(former).set("granted", "true").set("expires", "4000000000");
+
+    assertEquals(List.of(), ticketChangesOfFinish());
   }
 }
