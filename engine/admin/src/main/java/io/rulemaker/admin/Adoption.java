@@ -16,6 +16,8 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Voting;
+import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -200,6 +202,7 @@ public final class Adoption {
       List<String> moved = moved(former, () -> context.state().cib(), seconds);
       requireNone(context, "Resources have moved", moved, force);
       requireNone(context, "The cluster would take actions", actions(context.state().cib()), force);
+      requireNone(context, "The witness has no vote", witnessProblems(context, seconds), force);
       context
           .dependOnWholeConfiguration()
           .edit(
@@ -208,6 +211,18 @@ public final class Adoption {
                 return "Resumed managing resources after the handover";
               });
     };
+  }
+
+  /**
+   * Without the vote that replaces its quorum device, the cluster would tolerate fewer failures.
+   */
+  private static List<String> witnessProblems(ChangeContext context, int seconds) {
+    boolean ready =
+        !Cibs.properties(context.state().cib()).containsKey(WitnessVote.OPTION)
+            || ConvergenceWaiter.poll(
+                seconds,
+                () -> context.state().voting().witness() == Voting.WitnessVerdict.WOULD_GRANT);
+    return ready ? List.of() : List.of("'rulemaker status' shows the reason");
   }
 
   private static void restoreAttributes(

@@ -38,6 +38,7 @@ public final class AdoptionPlan {
    *
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none
+   * @param hasWitness whether the cluster will have a witness
    * @param isMissing tests whether an agent is not installed on this host
    * @param watchdogRisk returns why watchdog fencing is unsafe on this host
    * @throws AdminException if a file is unreadable or invalid
@@ -46,6 +47,7 @@ public final class AdoptionPlan {
       Element cib,
       Path membership,
       Path sbd,
+      boolean hasWitness,
       Predicate<AgentId> isMissing,
       Supplier<Optional<String>> watchdogRisk) {
     Element configuration = cib.getOrCreateChild("configuration");
@@ -54,6 +56,11 @@ public final class AdoptionPlan {
       namesById.put(node.id(), node.get("uname"));
     }
     former = PreviousClusterSettings.read(membership, namesById, findings);
+    if (former.hasQuorumDevice() && !hasWitness) {
+      findings.block(
+          "the quorum device (corosync-qdevice) has no vote in Rulemaker: run 'systemctl enable --now"
+              + " rulemaker-witness' on its host, and add --witness HOST to this command");
+    }
     lossDetection = tolerating(former.toleratedMs());
     if (former.watchdog() != null) {
       watchdog.put("watchdog", former.watchdog());

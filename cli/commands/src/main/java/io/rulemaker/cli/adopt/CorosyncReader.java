@@ -50,7 +50,8 @@ final class CorosyncReader {
             members,
             toleratedMs(totem, nodes.size()),
             nodes.isEmpty() ? Map.of() : new VoteQuorum(quorum, nodes, findings).options(),
-            null);
+            null,
+            !quorum.all("device").isEmpty());
     reportRemainingOptions(root, findings);
     return cluster;
   }

@@ -42,7 +42,8 @@ final class HeartbeatReader {
     }
     // With two nodes, Heartbeat lets either node keep running alone, which corresponds to two_node.
     Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();
-    return new PreviousClusterSettings("cluster", members, deadtimeMs, quorum, watchdog);
+    return new PreviousClusterSettings(
+        "cluster", members, deadtimeMs, quorum, watchdog, /* hasQuorumDevice= */ false);
   }
 
   private static long deadtimeMs(Path file, String value) {

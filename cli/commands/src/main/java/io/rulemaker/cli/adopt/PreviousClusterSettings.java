@@ -17,13 +17,15 @@ import java.util.Map;
  * @param toleratedMs how long a node may be unresponsive before it is excluded
  * @param quorum the {@code quorum} section of {@code node.yaml}, with values in YAML syntax
  * @param watchdog the watchdog device that the membership service feeds; null for none
+ * @param hasQuorumDevice whether a quorum device has a vote
  */
 public record PreviousClusterSettings(
     String name,
     Map<String, List<String>> members,
     long toleratedMs,
     Map<String, String> quorum,
-    String watchdog) {
+    String watchdog,
+    boolean hasQuorumDevice) {
 
   /**
    * Reads {@code corosync.conf} or Heartbeat's {@code ha.cf}.
@@ -42,6 +44,13 @@ public record PreviousClusterSettings(
           "'%s' lists no members: add a nodelist with each member's address.", file);
     }
     return cluster;
+  }
+
+  /** Returns whether a {@code corosync.conf} exists and has a quorum device. */
+  public static boolean listsQuorumDevice(Path file) {
+    return Files.exists(file)
+        && !file.endsWith("ha.cf")
+        && !Section.parse(file, lines(file)).section("quorum").all("device").isEmpty();
   }
 
   static List<String> lines(Path file) {

@@ -41,6 +41,7 @@ final class VoteQuorum {
     lastManStanding();
     downscale();
     twoNode();
+    quorum.all("device").forEach(this::device);
     reportRemainingOptions();
     return options;
   }
@@ -147,13 +148,21 @@ final class VoteQuorum {
     }
   }
 
-  private void reportRemainingOptions() {
-    if (!quorum.all("device").isEmpty()) {
+  /** A witness has one vote, and breaks the tie between two halves. */
+  private void device(Section device) {
+    Section net = device.section("net");
+    boolean lastManStanding = net.text("algorithm").orElse("ffsplit").equals("lms");
+    if (nodes.size() % 2 == 1
+        || device.number("votes", lastManStanding ? nodes.size() - 1 : 1) != 1) {
       findings.block(
-          "the quorum device (corosync-qdevice) has no vote in Rulemaker, so the cluster would"
-              + " tolerate fewer failures: remove it first. Two members can use a witness instead"
-              + " (docs/tutorials/two-servers.md)");
+          "a witness replaces only a quorum device with one vote for an even number of members: use"
+              + " the algorithm ffsplit, or remove the device");
     }
+    findings.note(
+        "a witness votes for the half that asks first: it has no tie_breaker, and runs no heuristics");
+  }
+
+  private void reportRemainingOptions() {
     for (String option : quorum.unread()) {
       if (!option.startsWith("quorum.device.")) {
         findings.block(option + " is unknown and cannot be carried over: remove it");

@@ -21,12 +21,14 @@ import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.AdoptionReport;
 import io.rulemaker.cli.adopt.HostSettings;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
+import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.safety.WatchdogRisks;
@@ -143,6 +145,12 @@ public final class AdoptCommand implements Callable<Integer> {
   private Path sbd;
 
   @Option(
+      names = "--witness",
+      paramLabel = "HOST[:PORT]",
+      description = "Address of the witness that replaces the quorum device.")
+  private String witness;
+
+  @Option(
       names = "--node",
       paramLabel = "NODE",
       description = "Name of this node (default: the host name).")
@@ -165,10 +173,9 @@ public final class AdoptCommand implements Callable<Integer> {
   @Option(
       names = "--pacemaker",
       paramLabel = "COMMAND",
-      defaultValue = "systemctl %s corosync pacemaker",
       description =
           "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or 'enable"
-              + " --now' (default: 'systemctl %%s corosync pacemaker').")
+              + " --now' (default: 'systemctl %%s corosync pacemaker', and corosync-qdevice if it is configured).")
   private String pacemaker;
 
   @Option(
@@ -188,6 +195,9 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     if (back && !step.switchHost && !step.finish) {
       throw INVALID_ARGUMENT.exception("--back requires --switch or --finish");
+    }
+    if (witness != null && (step.switchHost || step.finish)) {
+      throw INVALID_ARGUMENT.exception("--witness cannot be combined with --switch or --finish");
     }
     if (!step.switchHost && !step.finish) {
       return checkAndPrepare();
@@ -235,7 +245,7 @@ public final class AdoptCommand implements Callable<Integer> {
         sbd != null ? sbd : SBD_SETTINGS.stream().filter(Files::exists).findFirst().orElse(null);
     try (InstalledAgents agents = InstalledAgents.standard()) {
       return new AdoptionPlan(
-          cib, membership, settings, agents::lacks, WatchdogRisks::virtualMachine);
+          cib, membership, settings, witness != null, agents::lacks, WatchdogRisks::virtualMachine);
     }
   }
 
@@ -248,7 +258,13 @@ public final class AdoptCommand implements Callable<Integer> {
       members.put(member.getKey(), String.join(",", addresses));
     }
     String self = ClusterCommand.member(node, members.keySet());
-    MemberDocument first = new MemberDocument(0, 0, document(cib, plan.lossDetection()));
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put(LossDetection.PROPERTY, plan.lossDetection().toString());
+    if (witness != null) {
+      properties.put(
+          WitnessVote.OPTION, ClusterWitnessCommand.lookUp(witness, members.size()).toString());
+    }
+    MemberDocument first = new MemberDocument(0, 0, document(cib, properties));
     // The nodes keep the SCSI reservation keys that they have registered under Corosync.
     NodeIndexes.first(former.name(), members.keySet()).writeTo(first.requireCib());
     String yaml =
@@ -257,6 +273,12 @@ public final class AdoptCommand implements Callable<Integer> {
     ClusterFiles.write(cluster.file(), withSettings(yaml, plan), false);
     cluster.begin(data, first);
     line("Prepared this host as " + self + "; Pacemaker is still in control. Next:");
+    if (witness != null) {
+      line(
+          "  rulemaker witness enroll "
+              + new HostKeys(cluster.config()).own()
+              + "   on the witness");
+    }
     line("  rulemaker cluster invite           for the other hosts");
     line("  rulemaker cluster adopt --switch   on every host, this one first");
     line("  rulemaker cluster adopt --finish   here");
@@ -272,10 +294,10 @@ public final class AdoptCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private static Element document(Element cib, LossDetection timeout) {
+  private static Element document(Element cib, Map<String, String> properties) {
     Element frozen = Cibs.with(cib.copyWithoutChildren(), Adoption.frozen(cib));
     ConfigurationEdit edit = new ConfigurationEdit(frozen);
-    edit.property(LossDetection.PROPERTY, timeout.toString());
+    properties.forEach(edit::property);
     String schema = cib.get("validate-with", "");
     edit.result().set(CibSchema.ADOPTED, CibSchema.isOlder(schema) ? schema : null);
     return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
@@ -292,11 +314,20 @@ public final class AdoptCommand implements Callable<Integer> {
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
     HostSettings.LOCAL.carryOver();
-    run("sh", "-c", pacemaker.formatted("disable --now"));
+    run("sh", "-c", pacemakerCommand().formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
         "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt"
             + " --finish");
+  }
+
+  /** An enabled corosync-qdevice would start Corosync again at the next boot. */
+  private String pacemakerCommand() {
+    if (pacemaker != null) {
+      return pacemaker;
+    }
+    return "systemctl %s corosync pacemaker"
+        + (PreviousClusterSettings.listsQuorumDevice(membership) ? " corosync-qdevice" : "");
   }
 
   private void finish() throws IOException {
@@ -314,7 +345,7 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
-    run("sh", "-c", pacemaker.formatted("enable --now"));
+    run("sh", "-c", pacemakerCommand().formatted("enable --now"));
     Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
         "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt"

@@ -352,7 +352,8 @@ class AdoptCommandTest {
     Element cib = ClusterReader.read(directory.resolve("cib.xml"), ClusterReader.Status.NONE);
 
     for (Optional<String> risk : List.of(Optional.of("it is virtual"), Optional.<String>empty())) {
-      AdoptionPlan plan = new AdoptionPlan(cib, membership, null, agent -> false, () -> risk);
+      AdoptionPlan plan =
+          new AdoptionPlan(cib, membership, null, false, agent -> false, () -> risk);
       assertEquals(risk.isEmpty(), plan.report(List.of()).adoptable());
     }
   }
@@ -413,5 +414,15 @@ class AdoptCommandTest {
     corosync(2, "", "");
     Files.writeString(membership, Files.readString(membership).replace("10.0.0.", "fd77::"));
     assertEquals(List.of("[fd77::1]:7800"), adopted().addresses());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, ffsplit, 0", "2, lms, 0", "4, ffsplit, 0", "4, lms, 1", "3, lms, 1"})
+  void witnessReplacesOnlyAQuorumDeviceWithOneVote(int nodes, String algorithm, int exitCode)
+      throws Exception {
+    corosync(nodes, "", "device {;model: net;net {;host: q;algorithm: " + algorithm + ";};}");
+    assertRefused("--witness HOST");
+
+    assertEquals(exitCode, adopt("--check", "--witness=127.0.0.1"), output::toString);
   }
 }

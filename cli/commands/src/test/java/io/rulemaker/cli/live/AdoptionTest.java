@@ -14,6 +14,7 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Voting;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Iterator;
@@ -132,5 +133,18 @@ class AdoptionTest extends LiveConnectionTest {
     ticket(former).set("granted", "true").set("expires", "4000000000");
 
     assertEquals(List.of(), ticketChangesOfFinish());
+  }
+
+  @Test
+  void staysInMaintenanceModeUntilTheWitnessHasAVote() {
+    cluster.cib.descendants("cluster_property_set").get(0).addPair("w", "witness", "w:7820");
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.NOT_A_VOTER);
+    Change finish = Adoption.finish(former, false, 0);
+    String error = assertThrows(AdminException.class, () -> session.apply(finish)).getMessage();
+    assertTrue(error.contains("The witness has no vote"), error);
+
+    cluster.voting = new Voting(List.of(), Voting.WitnessVerdict.WOULD_GRANT);
+    session.apply(finish);
+    assertFalse(options().contains("maintenance-mode"), options());
   }
 }
