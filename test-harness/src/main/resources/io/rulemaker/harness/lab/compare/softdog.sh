@@ -34,15 +34,16 @@ archive_pacemaker() {
 }
 
 unpack_pacemaker() {
-  rm -f /usr/sbin/crm* /usr/sbin/cibadmin /usr/sbin/corosync*
+  dpkg --purge --force-depends rulemaker-commands
   tar xf /shared/pacemaker.tar -C / --skip-old-files
   install -d -o hacluster -g haclient /var/lib/pacemaker/cib /var/lib/pacemaker/pengine /var/log/pacemaker
   mkdir -p /var/lib/corosync /etc/corosync/uidgid.d
 }
 
+# start_pacemaker [SBD_DEVICE]
 start_pacemaker() {
   prepare
-  printf '%s\n' SBD_WATCHDOG_DEV=/dev/watchdog SBD_WATCHDOG_TIMEOUT=5 SBD_PACEMAKER=yes \
+  printf '%s\n' SBD_WATCHDOG_DEV=/dev/watchdog SBD_WATCHDOG_TIMEOUT=5 SBD_PACEMAKER=yes ${1:+SBD_DEVICE=$1} \
     SBD_MOVE_TO_ROOT_CGROUP=yes SBD_SYNC_RESOURCE_STARTUP=yes > /etc/default/sbd
   systemctl --quiet enable corosync pacemaker sbd
   sync
