@@ -11,8 +11,13 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.edit.OptionAliases;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Voting;
+import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -38,10 +43,14 @@ public final class Adoption {
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
   /**
-   * The name prefix of the cluster properties in which the original values of {@link
-   * #FREEZE_PROPERTIES} are saved during the handover.
+   * The name prefix of the cluster properties in which the original values of others are saved
+   * during the handover.
    */
   private static final String SAVED_PREFIX = "before-adoption-";
+
+  /** Pacemaker's defaults, because its tools cannot store an empty value. */
+  private static final Map<String, String> DEFAULTS =
+      Map.of("stonith-enabled", "true", "no-quorum-policy", "stop");
 
   private Adoption() {}
 
@@ -65,13 +74,43 @@ public final class Adoption {
 
   private static void unfreeze(ConfigurationEdit edit) {
     Map<String, String> options = options(edit.result());
-    for (String name : FREEZE_PROPERTIES.keySet()) {
-      String former = options.get(SAVED_PREFIX + name);
-      if (former != null) {
-        edit.property(name, former.isEmpty() ? null : former);
-        edit.property(SAVED_PREFIX + name, null);
+    restorations(options).forEach(edit::property);
+  }
+
+  /**
+   * Returns the changes, in order, that restore the saved cluster properties. A null value removes
+   * a property.
+   */
+  public static Map<String, String> restorations(Map<String, String> properties) {
+    Map<String, String> changes = new LinkedHashMap<>();
+    properties.forEach(
+        (saved, former) -> {
+          if (saved.startsWith(SAVED_PREFIX)) {
+            changes.put(saved.substring(SAVED_PREFIX.length()), former.isEmpty() ? null : former);
+            changes.put(saved, null);
+          }
+        });
+    return changes;
+  }
+
+  /**
+   * Returns the changes, in order, that let Pacemaker's hosts leave one at a time while sbd runs.
+   * Otherwise the last ones would be reset when they lose quorum. Fencing is disabled first,
+   * because they could then fence without quorum.
+   */
+  public static Map<String, String> sbdSuspension(Map<String, String> properties) {
+    Map<String, String> changes = new LinkedHashMap<>();
+    if (Booleans.isTrue(properties.get("have-watchdog"))) {
+      for (var setting :
+          List.of(Map.entry("stonith-enabled", "false"), Map.entry("no-quorum-policy", "ignore"))) {
+        String name = setting.getKey();
+        if (!properties.containsKey(SAVED_PREFIX + name)) {
+          changes.put(SAVED_PREFIX + name, properties.getOrDefault(name, DEFAULTS.get(name)));
+        }
+        changes.put(name, setting.getValue());
       }
     }
+    return changes;
   }
 
   private static Map<String, String> options(Element configuration) {
@@ -192,9 +231,12 @@ public final class Adoption {
   public static Change finish(Element former, boolean force, int seconds) {
     return context -> {
       attributes(former).forEach((node, values) -> restoreAttributes(context, node, values));
+      AdoptedTickets.missing(former, context.state().cib())
+          .forEach(ticket -> restoreTicket(context, ticket));
       List<String> moved = moved(former, () -> context.state().cib(), seconds);
       requireNone(context, "Resources have moved", moved, force);
       requireNone(context, "The cluster would take actions", actions(context.state().cib()), force);
+      requireNone(context, "The witness has no vote", witnessProblems(context, seconds), force);
       context
           .dependOnWholeConfiguration()
           .edit(
@@ -205,6 +247,18 @@ public final class Adoption {
     };
   }
 
+  /**
+   * Without the vote that replaces its quorum device, the cluster would tolerate fewer failures.
+   */
+  private static List<String> witnessProblems(ChangeContext context, int seconds) {
+    boolean ready =
+        !Cibs.properties(context.state().cib()).containsKey(WitnessVote.OPTION)
+            || ConvergenceWaiter.poll(
+                seconds,
+                () -> context.state().voting().witness() == Voting.WitnessVerdict.WOULD_GRANT);
+    return ready ? List.of() : List.of("'rulemaker status' shows the reason");
+  }
+
   private static void restoreAttributes(
       ChangeContext context, String node, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
@@ -213,6 +267,17 @@ public final class Adoption {
         (name, value) ->
             NodeChanges.setTransient(
                 context, node, name, value, "Restored " + name + "=" + value + " on " + node));
+  }
+
+  private static void restoreTicket(ChangeContext context, Element state) {
+    Map<String, String> others = new TreeMap<>();
+    state.forEachAttribute(others::put);
+    others.keySet().removeIf(name -> !Event.TicketChanged.isAttributeName(name));
+    Boolean granted = Booleans.parse(others.remove("granted")).orElse(null);
+    Boolean standby = Booleans.parse(others.remove("standby")).orElse(null);
+    context.submit(
+        new Command.SubmitEvent(new Event.TicketChanged(state.id(), granted, standby, others)),
+        "Restored ticket " + state.id());
   }
 
   private static void requireNone(

@@ -25,8 +25,10 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
+import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalServer;
 import io.rulemaker.node.config.Bus;
+import io.rulemaker.node.config.CibCopy;
 import io.rulemaker.node.config.ConfigWatch;
 import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.DataMount;
@@ -40,6 +42,7 @@ import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.execution.AlertRunner;
 import io.rulemaker.node.execution.LocalWorker;
 import io.rulemaker.node.execution.StartedFiles;
+import io.rulemaker.node.host.NeighborCaches;
 import io.rulemaker.node.host.RunningRelease;
 import io.rulemaker.node.https.HttpsService;
 import io.rulemaker.node.https.HttpsSwitch;
@@ -91,6 +94,7 @@ public final class NodeService {
 
   private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
   private static final long ADDRESS_SUBMIT_INTERVAL_MS = 5_000;
+  private static final long INTERFACE_CHECK_INTERVAL_MS = 5_000;
   private static final long POLL_INTERVAL_MS = 1_000;
 
   private final NodeClocks clocks = new NodeClocks();
@@ -136,6 +140,11 @@ public final class NodeService {
   /** Answers the client queries that read from disk, which must not delay heartbeats. */
   private final NodeTimers queryTimers = new NodeTimers(1, "history");
 
+  /** Maintains the host's interfaces and the copy of the CIB, which can block. */
+  private final NodeTimers hostTimers = new NodeTimers(1, "host");
+
+  private final CibCopy cibCopy = new CibCopy();
+  private final NeighborCaches neighborCaches;
   private final HttpsSwitch https;
 
   private volatile LossDetection lossDetection;
@@ -279,6 +288,10 @@ public final class NodeService {
     this.watchdog =
         new NodeWatchdog(
             config, current, loop, queryTimers, executor ? () -> false : worker::isIdle);
+    this.neighborCaches =
+        new NeighborCaches(
+            config.bus() instanceof Bus.JGroups ? config.addresses() : List.of(),
+            config.runtimePath("sysctls"));
     this.shutdown = new ServiceShutdown(manager, watchdog);
   }
 
@@ -377,6 +390,7 @@ public final class NodeService {
     watchdog.start(memberTimers);
     if (!config.role().isExecutor()) {
       decisions.start();
+      decisions.reportObstacle(timers, publisher(SafetyWarning.DECISION_OBSTACLE));
       timers.every(WITNESS_CHECK_INTERVAL_MS, network::maintainWitnessConnection);
       timers.every(KeyRevocation.CHECK_INTERVAL_MS, network::checkKeys);
       timers.every(ADDRESS_SUBMIT_INTERVAL_MS, () -> membersFile.submitOwnEdit(loop::ask));
@@ -389,6 +403,7 @@ public final class NodeService {
     disk.start();
     timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     queryTimers.after(0, ThreadPriority::setCompute);
+    hostTimers.after(0, ThreadPriority::setCompute);
     server.start();
     tools.start();
     sbd.start(timers);
@@ -413,11 +428,21 @@ public final class NodeService {
       stop(exitCode);
       throw new CommandFailure(exitCode, e.getMessage(), e);
     }
+    hostTimers.after(0, neighborCaches::reconcile);
+    hostTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
+    hostTimers.every(POLL_INTERVAL_MS, this::updateCibCopy);
     superviseMemberThread();
     if (manager.watchdogMs() > 0) {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
+  }
+
+  private void updateCibCopy() {
+    // pcs reaches only the service with the default socket.
+    if (!config.role().isExecutor() && config.socket().equals(LiveClient.SOCKET)) {
+      cibCopy.update(current.cib());
+    }
   }
 
   private static void raisePriority() {
@@ -515,6 +540,7 @@ public final class NodeService {
       decisions.onConfigurationChanged();
       watchdog.onConfigurationChanged();
       disk.store(request);
+      hostTimers.after(0, this::updateCibCopy);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(membersFile.effective(update.members()));
       fileTimers.after(0, () -> corosyncFile.write(update.members()));
@@ -573,7 +599,7 @@ public final class NodeService {
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, alertTimers));
-    components.addAll(List.of(worker, sbd, storageProbe, alerts));
+    components.addAll(List.of(worker, sbd, storageProbe, alerts, hostTimers, neighborCaches));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
     }

@@ -38,6 +38,7 @@ public final class AdoptionPlan {
    *
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none
+   * @param hasWitness whether the cluster will have a witness
    * @param isMissing tests whether an agent is not installed on this host
    * @param watchdogRisk returns why watchdog fencing is unsafe on this host
    * @throws AdminException if a file is unreadable or invalid
@@ -46,6 +47,7 @@ public final class AdoptionPlan {
       Element cib,
       Path membership,
       Path sbd,
+      boolean hasWitness,
       Predicate<AgentId> isMissing,
       Supplier<Optional<String>> watchdogRisk) {
     Element configuration = cib.getOrCreateChild("configuration");
@@ -54,6 +56,11 @@ public final class AdoptionPlan {
       namesById.put(node.id(), node.get("uname"));
     }
     former = PreviousClusterSettings.read(membership, namesById, findings);
+    if (former.hasQuorumDevice() && !hasWitness) {
+      findings.block(
+          "the quorum device (corosync-qdevice) has no vote in Rulemaker: run 'systemctl enable --now"
+              + " rulemaker-witness' on its host, and add --witness HOST to this command");
+    }
     lossDetection = tolerating(former.toleratedMs());
     if (former.watchdog() != null) {
       watchdog.put("watchdog", former.watchdog());
@@ -73,7 +80,7 @@ public final class AdoptionPlan {
             .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
     if (runsBooth) {
       findings.note(
-          "tickets are not copied: booth must grant them again before --finish, with the crm_ticket"
+          "the tickets of booth are not copied: it must grant them again before --finish, with the crm_ticket"
               + " of the package rulemaker-commands (docs/how-to/adopt.md)");
     }
   }
@@ -97,11 +104,6 @@ public final class AdoptionPlan {
       return;
     }
     SbdSettings sbd = SbdSettings.read(file);
-    if (isRunning) {
-      findings.block(
-          "sbd is running, and may reset a host whose Pacemaker stops: disable it first, as"
-              + " docs/how-to/adopt.md describes");
-    }
     if (!sbd.disks().isEmpty()) {
       findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
       if (options.isEnabled()) {
@@ -114,6 +116,11 @@ public final class AdoptionPlan {
       findings.block("an SBD fence device needs the sbd daemon: set SBD_DEVICE in its settings");
     } else {
       adoptWatchdog(sbd, options);
+      if (isRunning && !options.isEnabled() && former.quorum().containsKey("two_node")) {
+        findings.block(
+            "with two_node, diskless sbd resets a host when its peer is switched: run 'systemctl"
+                + " disable sbd', and restart Corosync on one host at a time");
+      }
     }
   }
 

@@ -4,9 +4,11 @@ import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import io.rulemaker.admin.AdoptedTickets;
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibException;
@@ -15,16 +17,20 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.AdoptionReport;
 import io.rulemaker.cli.adopt.HostSettings;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
+import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.fencing.sbd.SbdDaemon;
+import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.safety.WatchdogRisks;
@@ -32,7 +38,6 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +82,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private static final List<Path> SBD_SETTINGS =
       List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
+
+  private static final Path OWN_SBD_PID_FILE = Path.of("/run/rulemaker-sbd.pid");
 
   /** The time in seconds allowed for the new cluster manager to probe the running resources. */
   private static final int TIMEOUT_SECONDS = 60;
@@ -141,6 +148,12 @@ public final class AdoptCommand implements Callable<Integer> {
   private Path sbd;
 
   @Option(
+      names = "--witness",
+      paramLabel = "HOST[:PORT]",
+      description = "Address of the witness that replaces the quorum device.")
+  private String witness;
+
+  @Option(
       names = "--node",
       paramLabel = "NODE",
       description = "Name of this node (default: the host name).")
@@ -163,10 +176,9 @@ public final class AdoptCommand implements Callable<Integer> {
   @Option(
       names = "--pacemaker",
       paramLabel = "COMMAND",
-      defaultValue = "systemctl %s corosync pacemaker",
       description =
           "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or 'enable"
-              + " --now' (default: 'systemctl %%s corosync pacemaker').")
+              + " --now' (default: 'systemctl %%s corosync pacemaker', and corosync-qdevice if it is configured).")
   private String pacemaker;
 
   @Option(
@@ -186,6 +198,9 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     if (back && !step.switchHost && !step.finish) {
       throw INVALID_ARGUMENT.exception("--back requires --switch or --finish");
+    }
+    if (witness != null && (step.switchHost || step.finish)) {
+      throw INVALID_ARGUMENT.exception("--witness cannot be combined with --switch or --finish");
     }
     if (!step.switchHost && !step.finish) {
       return checkAndPrepare();
@@ -233,7 +248,7 @@ public final class AdoptCommand implements Callable<Integer> {
         sbd != null ? sbd : SBD_SETTINGS.stream().filter(Files::exists).findFirst().orElse(null);
     try (InstalledAgents agents = InstalledAgents.standard()) {
       return new AdoptionPlan(
-          cib, membership, settings, agents::lacks, WatchdogRisks::virtualMachine);
+          cib, membership, settings, witness != null, agents::lacks, WatchdogRisks::virtualMachine);
     }
   }
 
@@ -246,7 +261,13 @@ public final class AdoptCommand implements Callable<Integer> {
       members.put(member.getKey(), String.join(",", addresses));
     }
     String self = ClusterCommand.member(node, members.keySet());
-    MemberDocument first = new MemberDocument(0, 0, document(cib, plan.lossDetection()));
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put(LossDetection.PROPERTY, plan.lossDetection().toString());
+    if (witness != null) {
+      properties.put(
+          WitnessVote.OPTION, ClusterWitnessCommand.lookUp(witness, members.size()).toString());
+    }
+    MemberDocument first = new MemberDocument(0, 0, document(cib, properties));
     // The nodes keep the SCSI reservation keys that they have registered under Corosync.
     NodeIndexes.first(former.name(), members.keySet()).writeTo(first.requireCib());
     String yaml =
@@ -255,6 +276,12 @@ public final class AdoptCommand implements Callable<Integer> {
     ClusterFiles.write(cluster.file(), withSettings(yaml, plan), false);
     cluster.begin(data, first);
     line("Prepared this host as " + self + "; Pacemaker is still in control. Next:");
+    if (witness != null) {
+      line(
+          "  rulemaker witness enroll "
+              + new HostKeys(cluster.config()).own()
+              + "   on the witness");
+    }
     line("  rulemaker cluster invite           for the other hosts");
     line("  rulemaker cluster adopt --switch   on every host, this one first");
     line("  rulemaker cluster adopt --finish   here");
@@ -270,10 +297,10 @@ public final class AdoptCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private static Element document(Element cib, LossDetection timeout) {
+  private static Element document(Element cib, Map<String, String> properties) {
     Element frozen = Cibs.with(cib.copyWithoutChildren(), Adoption.frozen(cib));
     ConfigurationEdit edit = new ConfigurationEdit(frozen);
-    edit.property(LossDetection.PROPERTY, timeout.toString());
+    properties.forEach(edit::property);
     String schema = cib.get("validate-with", "");
     edit.result().set(CibSchema.ADOPTED, CibSchema.isOlder(schema) ? schema : null);
     return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
@@ -281,7 +308,9 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void switchOver() throws CommandFailure, IOException {
     cluster.config();
-    maintenance("--update", "true");
+    setProperty(MAINTENANCE, "true");
+    Map<String, String> suspension = Adoption.sbdSuspension(Cibs.properties(running()));
+    suspension.forEach(this::setProperty);
     run("crm_resource", "--wait", "--timeout=60s");
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
     if (!Files.exists(saved)) {
@@ -290,11 +319,27 @@ public final class AdoptCommand implements Callable<Integer> {
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
     HostSettings.LOCAL.carryOver();
-    run("sh", "-c", pacemaker.formatted("disable --now"));
+    run("sh", "-c", pacemakerCommand().formatted("disable --now"));
+    // systemd stops sbd along with Corosync, but does not wait until it has released the watchdog.
+    if (!suspension.isEmpty()
+        && !ConvergenceWaiter.poll(TIMEOUT_SECONDS, () -> SbdDaemon.find().isEmpty())) {
+      throw CONDITION_NOT_MET.exception(
+          "Pacemaker has stopped, but sbd is still running. Stop it, then run '%s'.",
+          rulemaker.formatted("enable --now"));
+    }
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
         "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt"
             + " --finish");
+  }
+
+  /** An enabled corosync-qdevice would start Corosync again at the next boot. */
+  private String pacemakerCommand() {
+    if (pacemaker != null) {
+      return pacemaker;
+    }
+    return "systemctl %s corosync pacemaker"
+        + (PreviousClusterSettings.listsQuorumDevice(membership) ? " corosync-qdevice" : "");
   }
 
   private void finish() throws IOException {
@@ -312,7 +357,13 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
-    run("sh", "-c", pacemaker.formatted("enable --now"));
+    if (Files.exists(OWN_SBD_PID_FILE)) {
+      // Fencing is disabled, so no member relies on the daemon, even if no quorum saw this one
+      // leave.
+      Files.deleteIfExists(cluster.config().runtimePath("sbd"));
+      run("systemctl", "stop", "rulemaker-sbd");
+    }
+    run("sh", "-c", pacemakerCommand().formatted("enable --now"));
     Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
         "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt"
@@ -323,6 +374,7 @@ public final class AdoptCommand implements Callable<Integer> {
     run("crm_resource", "--wait", "--timeout=60s");
     Element left = read(cluster.beside(HANDBACK_CIB_FILE));
     Adoption.attributes(left).forEach(this::restoreAttributes);
+    AdoptedTickets.missing(left, running()).forEach(this::restoreTicket);
     List<String> moved = Adoption.moved(left, this::running, TIMEOUT_SECONDS);
     if (!moved.isEmpty() && !force) {
       throw CONDITION_NOT_MET.exception(
@@ -331,11 +383,8 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     moved.forEach(this::line);
     String former = Cibs.properties(left).getOrDefault("before-adoption-" + MAINTENANCE, "");
-    if (former.isEmpty()) {
-      maintenance("--delete");
-    } else {
-      maintenance("--update", former);
-    }
+    Adoption.restorations(Cibs.properties(running())).forEach(this::setProperty);
+    setProperty(MAINTENANCE, former.isEmpty() ? null : former);
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     completed("Pacemaker is in control again.");
   }
@@ -346,11 +395,20 @@ public final class AdoptCommand implements Callable<Integer> {
             run("attrd_updater", "--node=" + node, "--name=" + name, "--update=" + value));
   }
 
-  private void maintenance(String... change) {
-    List<String> command =
-        new ArrayList<>(List.of("crm_attribute", "--type", "crm_config", "--name", MAINTENANCE));
-    command.addAll(List.of(change));
-    run(command.toArray(new String[0]));
+  private void restoreTicket(Element state) {
+    String ticket = "--ticket=" + state.id();
+    if (Booleans.isTrue(state.get("standby"))) {
+      run("crm_ticket", ticket, "--standby");
+    }
+    if (Booleans.isTrue(state.get("granted"))) {
+      run("crm_ticket", ticket, "--grant", "--force");
+    }
+  }
+
+  /** Sets a property of Pacemaker; a null value deletes it. */
+  private void setProperty(String name, String value) {
+    String change = value == null ? "--delete" : "--update=" + value;
+    run("crm_attribute", "--type", "crm_config", "--name", name, change);
   }
 
   private static void save(Path file, Element cib) throws CommandFailure {

@@ -9,6 +9,7 @@ import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event.AttributeChanged;
@@ -17,6 +18,7 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.NumericIds;
 import io.rulemaker.tools.common.ToolException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +38,8 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
 
   @Override
   public Element read() {
-    return CibSchema.presented(admin.state().cib());
+    Element cib = admin.state().cib();
+    return new NumericIds(cib).presented(CibSchema.presented(cib));
   }
 
   @Override
@@ -68,7 +71,7 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
         cib -> {
           requireCurrent(replacement, cib);
           Element changed = replacement.copy();
-          Element status = changed.getOrCreateChild("status");
+          Element status = changed.getOrCreateChild("status").set(OperatingState.SNAPSHOT, null);
           // The node states of another version are merely outdated, so keep the current ones.
           if (status.child("node_state") == null
               || !CibVersion.of(changed).equals(CibVersion.of(cib))) {
@@ -122,7 +125,9 @@ record LiveStore(Admin admin, Invocation call) implements CibStore {
           context.editAsStep(
               (draft, state) -> {
                 Element cib = CibSchema.presented(state.cib());
-                Element changed = CibXml.withoutComments(edit.apply(cib));
+                NumericIds ids = new NumericIds(state.cib());
+                Element changed =
+                    ids.stored(CibXml.withoutComments(edit.apply(ids.presented(cib))));
                 requireAcceptable(cib, changed);
                 List<AttributeChanged> attributes =
                     StatusEdit.attributeChanges(cib, changed)

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
@@ -34,7 +35,7 @@ class MembershipToolsTest {
     "crmadmin -Pq, running",
     "corosync-cfgtool -sb, 'Local node ID 1, transport tcp|LINK ID 0 tcp|\taddr\t= n1|\tstatus\t= n31'",
     "corosync-cmapctl -g runtime.members.3.status, runtime.members.3.status (str) = left",
-    "corosync-cmapctl -q nodelist.node.1.n totem, n2|2|demo"
+    "corosync-cmapctl -q nodelist.node.1.n totem.cluster, n2|2|demo"
   })
   void printsMembershipInExpectedFormat(String line, String expected) {
     assertEquals(expected.replace('|', '\n') + "\n", calls.output(line));
@@ -46,7 +47,7 @@ class MembershipToolsTest {
     "crm_node -R n3, 64",
     "crmadmin -S n3, 102",
     "corosync-cfgtool -R, 1",
-    "corosync-cmapctl -g totem.token, 1",
+    "corosync-cmapctl -g totem.max_messages, 1",
     "corosync-quorumtool -e 1, 1"
   })
   void rejectsInvalidRequestWithExpectedExitCode(String line, int code) {
@@ -124,5 +125,31 @@ class MembershipToolsTest {
         report.substring(report.indexOf("Nodes:")));
     calls.cluster.quorate = false;
     assertEquals(2, calls.run("corosync-quorumtool").code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"67s, 30000, 36000", "7600ms, 3000, 3600", "12s, 5000, 6000"})
+  void reportsLossDetectionAsTokenAndConsensus(String lossDetection, int token, int consensus) {
+    calls.output("crm_attribute --name loss-detection --update " + lossDetection);
+    assertEquals(
+        "runtime.config.totem.token (u32) = %s\nruntime.config.totem.consensus (u32) = %s\n"
+            .formatted(token, consensus),
+        calls.output(
+            "corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus"));
+  }
+
+  @Test
+  void presentsNumericIdWithoutStoringIt() {
+    calls.cluster.cib.set("members", "next=3 n1#0= n2#1= n3#2=");
+    Element nodes = calls.cluster.cib.child("configuration").child("nodes");
+    nodes.child("node", "uname", "n2").set("id", "n2");
+    nodes.child("node", "uname", "n3").set("id", "2");
+
+    assertEquals("1 n1 member\n3 n2 member\n2 n3 lost\n", calls.output("crm_node -l"));
+    assertTrue(calls.output("cibadmin -Q -o nodes").contains("id=\"3\" uname=\"n2\""));
+
+    calls.output("cibadmin --modify -o nodes -X <node\tid='3'\tdescription='edited'/>");
+    Element stored = Cibs.nodes(calls.cluster.cib).get(1);
+    assertEquals(List.of("n2", "edited"), List.of(stored.id(), stored.get("description")));
   }
 }
