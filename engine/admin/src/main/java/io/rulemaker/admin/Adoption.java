@@ -269,7 +269,8 @@ public final class Adoption {
                 context, node, name, value, "Restored " + name + "=" + value + " on " + node));
   }
 
-  private static void restoreTicket(ChangeContext context, Element state) {
+  /** Sets a ticket to a {@code ticket_state} of another CIB. */
+  public static void restoreTicket(ChangeContext context, Element state) {
     Map<String, String> others = new TreeMap<>();
     state.forEachAttribute(others::put);
     others.keySet().removeIf(name -> !Event.TicketChanged.isAttributeName(name));

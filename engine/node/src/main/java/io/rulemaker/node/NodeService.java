@@ -65,6 +65,7 @@ import io.rulemaker.node.tools.AgentTools;
 import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.node.tools.ServiceTools;
 import io.rulemaker.node.tools.ToolServer;
+import io.rulemaker.node.upgrade.UpgradeDriver;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.LossDetection;
@@ -143,6 +144,10 @@ public final class NodeService {
   /** Maintains the host's interfaces and the copy of the CIB, which can block. */
   private final NodeTimers hostTimers = new NodeTimers(1, "host");
 
+  /** Takes part in an upgrade, and waits for the leader meanwhile. */
+  private final NodeTimers upgradeTimers = new NodeTimers(1, "upgrade");
+
+  private final UpgradeDriver upgrades;
   private final CibCopy cibCopy = new CibCopy();
   private final NeighborCaches neighborCaches;
   private final HttpsSwitch https;
@@ -292,6 +297,13 @@ public final class NodeService {
         new NeighborCaches(
             config.bus() instanceof Bus.JGroups ? config.addresses() : List.of(),
             config.runtimePath("sysctls"));
+    this.upgrades =
+        new UpgradeDriver(
+            config,
+            loop,
+            current::cib,
+            network.witness,
+            manager.isPresent() && config.socket().equals(LiveClient.SOCKET));
     this.shutdown = new ServiceShutdown(manager, watchdog);
   }
 
@@ -431,6 +443,8 @@ public final class NodeService {
     hostTimers.after(0, neighborCaches::reconcile);
     hostTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
     hostTimers.every(POLL_INTERVAL_MS, this::updateCibCopy);
+    upgradeTimers.after(0, ThreadPriority::setCompute);
+    upgrades.start(upgradeTimers);
     superviseMemberThread();
     if (manager.watchdogMs() > 0) {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
@@ -499,6 +513,7 @@ public final class NodeService {
 
   private void onView(ClusterView view) {
     watchdog.join();
+    upgrades.onMembershipChanged();
     timeline.setIsolated(view.cutOff());
     String status = "Disconnected from the brokers; reconnecting";
     if (!view.cutOff()) {
@@ -599,7 +614,8 @@ public final class NodeService {
     components.addAll(
         List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, memberTimers, timers, fileTimers, alertTimers));
-    components.addAll(List.of(worker, sbd, storageProbe, alerts, hostTimers, neighborCaches));
+    components.addAll(
+        List.of(worker, sbd, storageProbe, alerts, hostTimers, upgradeTimers, neighborCaches));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.witness;
 
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.release.WitnessReleases;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
@@ -14,8 +15,10 @@ import io.rulemaker.transport.identity.NodeKey;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -63,6 +66,8 @@ public final class WitnessLink implements AutoCloseable {
   private long lastFailureMs = -RETRY_DELAY_MS;
   private volatile PeerLink state;
   private volatile boolean closing;
+  private volatile Optional<WitnessReleases> releases = Optional.empty();
+  private volatile String requestedProgram;
 
   /** A queued vote request; {@code vote} is null for a keepalive. */
   private record QueuedRequest(String address, WitnessVoteRequest vote) {}
@@ -82,7 +87,7 @@ public final class WitnessLink implements AutoCloseable {
       this.address = address;
       readKeys();
       this.socket = handshake(WitnessAddress.parse(address));
-      this.lines = new MessageLines(node, socket, (on, entry) -> onResponse());
+      this.lines = new MessageLines(node, socket, (on, text) -> onKeepalive(text));
       try {
         awaitAdmission();
       } catch (IOException e) {
@@ -120,10 +125,27 @@ public final class WitnessLink implements AutoCloseable {
     private void awaitAdmission() throws IOException {
       socket.setSoTimeout(handshakeTimeoutMs());
       lines.sendKeepalive("");
-      if (lines.line() == null) {
+      byte[] answer = lines.line();
+      if (answer == null) {
         throw new EOFException();
       }
       socket.setSoTimeout(0);
+      onKeepalive(new String(answer, StandardCharsets.UTF_8));
+      // A witness of another release may close the connection at the first vote request.
+      sendReleaseRequest();
+    }
+
+    private void onKeepalive(String text) {
+      releases = WitnessReleases.parse(text);
+      onResponse();
+    }
+
+    void sendReleaseRequest() throws IOException {
+      String program = requestedProgram;
+      if (program != null
+          && releases.filter(each -> each.releases().mustSwitchFor(program)).isPresent()) {
+        lines.sendKeepalive(ReleaseSwitch.REQUEST + program);
+      }
     }
 
     private IOException notEnrolled(IOException cause) {
@@ -240,6 +262,16 @@ public final class WitnessLink implements AutoCloseable {
     enqueue(new QueuedRequest(address, null));
   }
 
+  /** Returns what the witness has last reported about its releases. */
+  public Optional<WitnessReleases> releases() {
+    return releases;
+  }
+
+  /** Keeps asking the witness to switch to a program that it has installed; null ends that. */
+  public void requestRelease(String program) {
+    requestedProgram = program;
+  }
+
   /** Returns the state of the link for operators; null if no witness is in use. */
   public PeerLink state() {
     return state;
@@ -249,6 +281,7 @@ public final class WitnessLink implements AutoCloseable {
   public void clearState() {
     state = null;
     silentSinceMs.set(0);
+    releases = Optional.empty();
   }
 
   private synchronized void enqueue(QueuedRequest request) {
@@ -283,6 +316,7 @@ public final class WitnessLink implements AutoCloseable {
       if (connect(request.address())) {
         if (request.vote() == null) {
           readKeys();
+          connection.sendReleaseRequest();
         }
         connection.shareKeys();
         connection.ask(request.vote());

@@ -2,6 +2,8 @@ package io.rulemaker.transport.witness;
 
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.release.HostReleases;
+import io.rulemaker.common.release.WitnessReleases;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.voter.Witness;
@@ -53,6 +55,7 @@ public final class WitnessServer implements AutoCloseable {
   private final SSLContext context;
   private final ServerSocket serverSocket;
   private final BallotFiles files;
+  private final ReleaseSwitch release;
   private final EnrolledClusters clusters;
   private final Map<String, Deque<Socket>> connections = new HashMap<>();
 
@@ -66,9 +69,14 @@ public final class WitnessServer implements AutoCloseable {
    * for the operator.
    */
   public WitnessServer(
-      InetSocketAddress listen, NodeKey key, EnrolledClusters clusters, BallotFiles files)
+      InetSocketAddress listen,
+      NodeKey key,
+      EnrolledClusters clusters,
+      BallotFiles files,
+      ReleaseSwitch release)
       throws IOException {
     this.files = files;
+    this.release = release;
     this.clusters = clusters;
     this.context = key.tls(clusters::admit);
     this.serverSocket = new ServerSocket();
@@ -141,6 +149,14 @@ public final class WitnessServer implements AutoCloseable {
     sockets.add(raw);
   }
 
+  private synchronized boolean servesOthersThan(String cluster) {
+    return connections.entrySet().stream()
+        .anyMatch(
+            each ->
+                !each.getKey().equals(cluster)
+                    && each.getValue().stream().anyMatch(socket -> !socket.isClosed()));
+  }
+
   /** The connection of a member, which ends when the member's key is revoked. */
   private final class Session {
     private EnrolledKey member;
@@ -165,10 +181,16 @@ public final class WitnessServer implements AutoCloseable {
       }
     }
 
-    private void onKeepalive(MessageLines lines, String keyEntry) throws IOException {
+    private void onKeepalive(MessageLines lines, String text) throws IOException {
       member = clusters.confirm(member);
-      clusters.learn(member, keyEntry);
-      lines.sendKeepalive("");
+      HostReleases own = release.releases();
+      if (!text.startsWith(ReleaseSwitch.REQUEST)) {
+        clusters.learn(member, text);
+      } else if (own.mustSwitchFor(text.substring(ReleaseSwitch.REQUEST.length()))) {
+        LOG.info("Restarting with release {}, as cluster {} requests", own.installed(), cluster());
+        release.restart();
+      }
+      lines.sendKeepalive(new WitnessReleases(own, servesOthersThan(cluster())).text());
     }
   }
 

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.common.release.HostReleases;
+import io.rulemaker.common.release.Release;
+import io.rulemaker.common.release.WitnessReleases;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
@@ -26,9 +29,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -46,9 +51,55 @@ class WitnessServerTest {
 
   private final Map<String, TestKeys> keys = new HashMap<>();
   @TempDir Path directory;
+  private final FakeSwitch release = new FakeSwitch();
   private WitnessServer server;
   private Thread thread;
   private String address;
+
+  private static final class FakeSwitch implements ReleaseSwitch {
+    final AtomicInteger restarts = new AtomicInteger();
+
+    @Override
+    public HostReleases releases() {
+      return new HostReleases(
+          new Release("1-00000000.00000000"), new Release("2-0000000a.00000000"));
+    }
+
+    @Override
+    public void restart() {
+      restarts.incrementAndGet();
+    }
+  }
+
+  @Test
+  void restartsOnlyForTheProgramThatItHasInstalled() throws InterruptedException {
+    try (VoteClient member = new VoteClient("one", "a")) {
+      member.link.requestRelease("3-0000000b");
+      member.ask(1);
+      member.link.keepAlive(address);
+      member.ask(2);
+      assertEquals(
+          Optional.of(new WitnessReleases(release.releases(), false)), member.link.releases());
+      assertEquals(0, release.restarts.get());
+
+      member.link.requestRelease("2-0000000a");
+      member.link.keepAlive(address);
+      member.ask(3);
+
+      assertEquals(1, release.restarts.get());
+    }
+  }
+
+  @Test
+  void reportsThatItServesAnotherCluster() throws InterruptedException {
+    try (VoteClient first = new VoteClient("one", "a");
+        VoteClient second = new VoteClient("two", "a")) {
+      first.ask(1);
+      second.ask(1);
+
+      assertTrue(second.link.releases().orElseThrow().shared());
+    }
+  }
 
   @BeforeEach
   void serve() throws Exception {
@@ -70,7 +121,7 @@ class WitnessServerTest {
     NodeKey own = keys.get("stranger").identity(key.equals("own") ? "c" : "d").key();
     Path state = directory.resolve("b");
     EnrolledClusters clusters = new EnrolledClusters(directory.resolve("enrolled"), state);
-    server = new WitnessServer(listen, own, clusters, new BallotFiles(state));
+    server = new WitnessServer(listen, own, clusters, new BallotFiles(state), release);
     thread = new Thread(server::serve, "witness-server");
     thread.setDaemon(true);
     thread.start();

@@ -49,6 +49,7 @@ import picocli.CommandLine.Option;
       JoinCommand.class,
       LinksCommand.class,
       WatchdogCommand.class,
+      UpgradeCommand.class,
       AdoptCommand.class,
       BackupCommand.class,
       RestoreCommand.class,

@@ -122,7 +122,11 @@ public final class WitnessCommand {
           new EnrolledClusters(enrolled.directory, data.resolve("clusters"));
       try (WitnessServer server =
           new WitnessServer(
-              new InetSocketAddress(where.host(), where.port()), key, clusters, files)) {
+              new InetSocketAddress(where.host(), where.port()),
+              key,
+              clusters,
+              files,
+              WitnessReleaseSwitch.open(data))) {
         log.info(
             "Listening on {}; certificate fingerprint: {}",
             where.where(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.analysis.Survival;
+import io.rulemaker.admin.upgrade.ClusterReleases;
 import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Section;
@@ -73,6 +74,16 @@ public final class StatusDocuments {
     state.notes().forEach(json.putArray("notes")::add);
     json.set("voting", MAPPER.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
+    ArrayNode releases = json.putArray("releases");
+    ClusterReleases.of(state)
+        .all()
+        .forEach(
+            (node, each) ->
+                releases
+                    .addObject()
+                    .put("node", node)
+                    .put("running", each.running().name())
+                    .put("installed", each.installed().name()));
     ArrayNode nearMisses = json.putArray("nearMisses");
     for (NearMissSummary each : NearMissNotices.recent(state)) {
       nearMisses

@@ -3,6 +3,8 @@ package io.rulemaker.admin.status;
 import static io.rulemaker.analysis.report.SummarySection.count;
 
 import io.rulemaker.admin.analysis.Survival;
+import io.rulemaker.admin.upgrade.ClusterReleases;
+import io.rulemaker.admin.upgrade.Upgrade;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
@@ -119,6 +121,13 @@ public record StatusText(
       out.item("Fencing last verified", String.join(", ", ages));
     }
     connections(out);
+    ClusterReleases.of(state).lines().forEach(line -> out.item("Release", line));
+    Upgrade.of(state.cib())
+        .ifPresent(
+            upgrade ->
+                out.item(
+                    "Upgrade in progress",
+                    "waiting for " + upgrade.waitingFor(state).orElse("the leader")));
     out.item(count(cluster.nodes.size(), "node") + " configured");
     out.item(count(InstanceCounts.of(cluster).total(), "resource instance") + " configured");
   }

@@ -1,6 +1,5 @@
 package io.rulemaker.cib.edit;
 
-
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,12 +18,14 @@ public final class OperatingState {
   public static final String SNAPSHOT = "saved-operating-state";
 
   private enum Scope {
-    // Adoption needs the saved property to end its maintenance mode.
+    // An adoption and an upgrade need their properties to end their maintenance mode.
     CLUSTER(
         "cluster_property_set",
         "maintenance-mode",
         "stop-all-resources",
-        "before-adoption-maintenance-mode"),
+        "before-adoption-maintenance-mode",
+        "before-upgrade-maintenance-mode",
+        "cluster-upgrade"),
     DEFAULTS("meta_attributes", "maintenance", "is-managed"),
     NODE("instance_attributes", "standby", "maintenance"),
     RESOURCE("meta_attributes", "maintenance", "is-managed");

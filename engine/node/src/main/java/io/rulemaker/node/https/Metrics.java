@@ -13,6 +13,7 @@ import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.HealthVerdict;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.admin.upgrade.ClusterReleases;
 import io.rulemaker.analysis.report.Activity;
 import io.rulemaker.analysis.report.DisplayNames;
 import io.rulemaker.analysis.report.FailureSection;
@@ -101,6 +102,7 @@ public final class Metrics {
     fencings();
     links();
     nearMisses();
+    releases();
     queues(queues);
     gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
         .value(certificateExpiresAtMs / 1000.0);
@@ -143,6 +145,23 @@ public final class Metrics {
       delay.value(queue.delayNs() / 1e9, "queue", queue.name());
       dropped.value(queue.dropped(), "queue", queue.name());
     }
+  }
+
+  private void releases() {
+    Metric releases =
+        gauge("release", "The running and the installed release of each node and of the witness.");
+    ClusterReleases.of(state)
+        .all()
+        .forEach(
+            (node, each) ->
+                releases.flag(
+                    true,
+                    "node",
+                    node,
+                    "running",
+                    each.running().name(),
+                    "installed",
+                    each.installed().name()));
   }
 
   private void health(HealthVerdict health) {

@@ -63,6 +63,11 @@ public final class ServiceManager {
     this.watchdogMs = micros.matches("\\d{1,15}") ? Long.parseLong(micros) / 1000 : 0;
   }
 
+  /** Returns whether systemd has started this process. */
+  public boolean isPresent() {
+    return !socket.isEmpty();
+  }
+
   /** Returns how long systemd waits for {@link #alive}, in ms; 0 if its watchdog is disabled. */
   public long watchdogMs() {
     return socket.isEmpty() ? 0 : watchdogMs;

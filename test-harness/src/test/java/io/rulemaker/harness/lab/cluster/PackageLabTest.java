@@ -174,7 +174,7 @@ class PackageLabTest {
       lab.run(first, "rulemaker", "property", "set", "maintenance-mode=true");
       for (LabHost host : hosts) {
         lab.run(host.name(), "dpkg", "--install", "/shared/after.deb");
-        lab.run(host.name(), "systemctl", "restart", "rulemaker");
+        lab.script(host.name(), "rulemaker cluster upgrade --local; systemctl restart rulemaker");
         settle();
       }
       lab.run(first, "rulemaker", "property", "set", "maintenance-mode=false");

@@ -78,6 +78,24 @@ record PackagedHosts(Lab lab) implements AutoCloseable {
     awaitOnline(members.length);
   }
 
+  /** Creates and starts a cluster of two members with a witness and watchdog fencing. */
+  void createWithWitness(String witness, String first, String second) throws LabException {
+    on(witness, "systemctl enable --now rulemaker-witness");
+    await(witness, "ss -ltn | grep :7820");
+    on(
+        FIRST,
+        "rulemaker cluster init demo %s %s --witness %s > /shared/steps"
+            .formatted(first, second, lab.plan().host(witness).address()));
+    on(witness, "$(sed -n 's/^On the witness://p' /shared/steps)");
+    Invitations.join(lab, FIRST);
+    for (String host : lab.plan().hostsExcept(witness)) {
+      on(host, "systemctl enable --now --no-block rulemaker");
+    }
+    awaitOnline(2);
+    await(FIRST, "rulemaker status | grep 'has a vote'");
+    on(FIRST, "rulemaker cluster watchdog enable");
+  }
+
   void awaitOnline(int count) throws LabException {
     await(
         FIRST,

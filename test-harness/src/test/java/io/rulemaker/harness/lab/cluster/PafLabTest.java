@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class PafLabTest {
   private static final String BIN = "/usr/lib/postgresql/15/bin";
-  private static final String ADDRESS = "10.77.0.100";
+  static final String ADDRESS = "10.77.0.100";
 
   /** Sets up a stopped primary on node1, and a copy of its data for the standby. */
-  private static final String CREATE_PRIMARY =
+  static final String CREATE_PRIMARY =
       """
       cd /var/lib/postgresql
       runuser -u postgres -- %s/initdb --no-sync -D paf
@@ -29,7 +29,7 @@ class PafLabTest {
       """
           .formatted(BIN, ADDRESS);
 
-  private static final String CREATE_STANDBY =
+  static final String CREATE_STANDBY =
       """
       cd /var/lib/postgresql
       tar -xpf /shared/paf.tar
@@ -40,7 +40,7 @@ class PafLabTest {
       """
           .formatted(BIN);
 
-  private static final String CONNECT =
+  static final String CONNECT =
       """
       install -d -o postgres /run/postgresql
       echo "primary_conninfo = 'host=%s application_name=$(hostname)'" \
@@ -48,7 +48,7 @@ class PafLabTest {
       """
           .formatted(ADDRESS);
 
-  private static final String CONFIGURATION =
+  static final String CONFIGURATION =
       """
       primitive power stonith:fence_lab
       primitive db ocf:heartbeat:pgsqlms params bindir=%s pgdata=/var/lib/postgresql/paf \
@@ -115,7 +115,7 @@ class PafLabTest {
     cluster.await(standby + " can be promoted", () -> lab.script(standby, score).equals("1000\n"));
   }
 
-  private static String sql(Lab lab, String address, String statement) throws LabException {
+  static String sql(Lab lab, String address, String statement) throws LabException {
     String server = "postgresql://postgres@" + address + "?connect_timeout=5";
     return lab.run(Lab.CLIENT, "psql", "-Atc", statement, server).strip();
   }

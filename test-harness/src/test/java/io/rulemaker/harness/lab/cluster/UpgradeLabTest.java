@@ -79,20 +79,7 @@ class UpgradeLabTest {
 
   @Test
   void upgradesClusterWithWitnessAndWatchdogs() throws LabException {
-    hosts.on(THIRD, "systemctl enable --now rulemaker-witness");
-    hosts.await(THIRD, "ss -ltn | grep :7820");
-    hosts.on(
-        FIRST,
-        "rulemaker cluster init demo %s %s --witness %s > /shared/steps"
-            .formatted(member(FIRST), member(SECOND), lab.plan().host(THIRD).address()));
-    hosts.on(THIRD, "$(sed -n 's/^On the witness://p' /shared/steps)");
-    Invitations.join(lab, FIRST);
-    for (String host : List.of(FIRST, SECOND)) {
-      hosts.on(host, "systemctl enable --now --no-block rulemaker");
-    }
-    hosts.awaitOnline(2);
-    hosts.await(FIRST, "rulemaker status | grep 'has a vote'");
-    hosts.on(FIRST, "rulemaker cluster watchdog enable");
+    hosts.createWithWitness(THIRD, member(FIRST), member(SECOND));
 
     upgradeAndFailOver(List.of(FIRST, SECOND));
   }
@@ -147,7 +134,7 @@ class UpgradeLabTest {
     }
     for (String host : lab.plan().hostNames()) {
       String unit = members.contains(host) ? "rulemaker" : "rulemaker-witness";
-      hosts.on(host, "systemctl restart " + unit);
+      hosts.on(host, "rulemaker cluster upgrade --local; systemctl restart " + unit);
       hosts.on(host, "test ! -e /usr/lib/rulemaker/runtime");
     }
     hosts.awaitOnline(members.size());

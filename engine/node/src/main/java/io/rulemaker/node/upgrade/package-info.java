@@ -1,0 +1,2 @@
+/** The part of a node service in the upgrade of its cluster. */
+package io.rulemaker.node.upgrade;
