@@ -38,6 +38,8 @@ class OperatorCoverageTest {
       "The handover disables fencing, and the checkers assume that this setting is constant.";
   private static final String QUERIES_DEVICES =
       "It polls the node services in real time. WatchdogLabTest runs it.";
+  private static final String NEEDS_PACKAGES =
+      "Simulated hosts have no releases. ClusterUpgradeLabTest runs it.";
   private static final String READS_FILES =
       "It is read-only, and the node service answers it without the member.";
 
@@ -57,6 +59,10 @@ class OperatorCoverageTest {
               "It polls in real time. SimulatedOperator sends StopCluster."),
           entry("QuorumSettings.change", "It polls in real time. RandomFaults sends ChangeQuorum."),
           entry("MemberChanges.setAddresses", "Simulated members have no addresses."),
+          entry("UpgradeChanges.begin", NEEDS_PACKAGES),
+          entry("UpgradeChanges.advance", NEEDS_PACKAGES),
+          entry("UpgradeChanges.abandon", NEEDS_PACKAGES),
+          entry("UpgradeChanges.restoreStatus", NEEDS_PACKAGES),
           entry("WatchdogChanges.enable", QUERIES_DEVICES),
           entry("WatchdogChanges.disable", QUERIES_DEVICES),
           entry("PolicyChanges.load", COMPILES_POLICIES),

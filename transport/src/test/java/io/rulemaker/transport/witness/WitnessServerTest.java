@@ -1,5 +1,6 @@
 package io.rulemaker.transport.witness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -20,7 +21,9 @@ import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.identity.PublicNodeKey;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -240,7 +243,8 @@ class WitnessServerTest {
   private static boolean isAnswered(SSLSocket socket) {
     try {
       socket.getOutputStream().write('\n');
-      return socket.getInputStream().read() == '\n';
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine()
+          != null;
     } catch (IOException e) {
       return false;
     }
