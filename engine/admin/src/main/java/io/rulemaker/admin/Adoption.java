@@ -270,7 +270,7 @@ public final class Adoption {
   }
 
   /** Sets a ticket to a {@code ticket_state} of another CIB. */
-  public static void restoreTicket(ChangeContext context, Element state) {
+  static void restoreTicket(ChangeContext context, Element state) {
     Map<String, String> others = new TreeMap<>();
     state.forEachAttribute(others::put);
     others.keySet().removeIf(name -> !Event.TicketChanged.isAttributeName(name));

@@ -3,13 +3,13 @@ package io.rulemaker.cli.cluster;
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 
 import com.google.common.primitives.Ints;
+import io.rulemaker.admin.UpgradeChanges;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.upgrade.ClusterReleases;
-import io.rulemaker.admin.upgrade.Upgrade;
-import io.rulemaker.admin.upgrade.UpgradeChanges;
+import io.rulemaker.admin.status.ClusterReleases;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.cli.live.Arguments;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.common.command.ExitCodes;

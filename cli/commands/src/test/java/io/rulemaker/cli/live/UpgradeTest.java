@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.UpgradeChanges;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.upgrade.ClusterReleases;
-import io.rulemaker.admin.upgrade.Upgrade;
-import io.rulemaker.admin.upgrade.UpgradeChanges;
+import io.rulemaker.admin.status.ClusterReleases;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.common.release.HostReleases;
 import io.rulemaker.controller.status.NodeState;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.analysis.Survival;
-import io.rulemaker.admin.upgrade.ClusterReleases;
 import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Section;

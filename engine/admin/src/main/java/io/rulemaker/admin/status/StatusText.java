@@ -3,8 +3,6 @@ package io.rulemaker.admin.status;
 import static io.rulemaker.analysis.report.SummarySection.count;
 
 import io.rulemaker.admin.analysis.Survival;
-import io.rulemaker.admin.upgrade.ClusterReleases;
-import io.rulemaker.admin.upgrade.Upgrade;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;

@@ -1,6 +1,6 @@
 package io.rulemaker.node.upgrade;
 
-import io.rulemaker.admin.upgrade.ClusterReleases;
+import io.rulemaker.admin.status.ClusterReleases;
 import io.rulemaker.common.release.HostReleases;
 import io.rulemaker.common.release.WitnessReleases;
 import io.rulemaker.controller.Event;

@@ -3,12 +3,12 @@ package io.rulemaker.node.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.UpgradeChanges;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.upgrade.Upgrade;
-import io.rulemaker.admin.upgrade.UpgradeChanges;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;

@@ -97,10 +97,7 @@ class ClusterUpgradeLabTest {
     lab.script(THIRD, "setsid sh /root/write < /dev/null > /dev/null 2>&1 &");
 
     install(SECOND);
-    assertTrue(
-        lab.attempt(FIRST, "rulemaker", "cluster", "upgrade")
-            .output()
-            .contains("different packages"));
+    hosts.await(FIRST, "rulemaker cluster upgrade 2>&1 | grep 'different packages'");
     hosts.on(SECOND, "systemctl stop rulemaker");
     lab.powerOff(SECOND);
     lab.powerOn(SECOND);

@@ -1,4 +1,4 @@
-package io.rulemaker.admin.upgrade;
+package io.rulemaker.admin.status;
 
 import com.google.common.base.Enums;
 import com.google.common.base.Splitter;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes that were online at the beginning
  */
 public record Upgrade(Phase phase, String program, List<String> nodes) {
-  static final String PROPERTY = "cluster-upgrade";
+  public static final String PROPERTY = "cluster-upgrade";
   private static final int MAX_LISTED = 10;
 
   /** Each phase is committed before the next one begins. */
@@ -45,12 +45,13 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
         .map(phase -> new Upgrade(phase, words.get(1), words.subList(2, words.size())));
   }
 
-  String value() {
+  /** Returns the value of {@link #PROPERTY}. */
+  public String value() {
     return phase + " " + program + " " + String.join(" ", nodes);
   }
 
   /** Returns the next phase; empty after the last one. */
-  Optional<Upgrade> next() {
+  public Optional<Upgrade> next() {
     return Stream.of(Phase.values())
         .skip(phase.ordinal() + 1L)
         .findFirst()
@@ -64,7 +65,7 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
         && isInMaintenance(cib);
   }
 
-  static boolean isInMaintenance(Element cib) {
+  public static boolean isInMaintenance(Element cib) {
     return ClusterProperties.of(cib, Cibs.nowSeconds()).options().maintenanceMode;
   }
 
@@ -110,7 +111,8 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
                 .isPresent());
   }
 
-  static String names(List<String> hosts) {
+  /** Lists hosts for an operator. */
+  public static String names(List<String> hosts) {
     int more = hosts.size() - MAX_LISTED;
     return more > 0
         ? String.join(", ", hosts.subList(0, MAX_LISTED)) + " and " + more + " more"

@@ -1,14 +1,14 @@
-package io.rulemaker.admin.upgrade;
+package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 import static io.rulemaker.admin.common.AdminException.Kind.NO_QUORUM;
 
 import com.google.common.collect.Iterables;
-import io.rulemaker.admin.AdoptedTickets;
-import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.ClusterReleases;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;

@@ -1,4 +1,4 @@
-package io.rulemaker.admin.upgrade;
+package io.rulemaker.admin.status;
 
 import io.rulemaker.common.release.HostReleases;
 import io.rulemaker.common.release.WitnessReleases;

@@ -1,10 +1,12 @@
-package io.rulemaker.admin.upgrade;
+package io.rulemaker.admin;
 
 import static java.util.stream.Collectors.toSet;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.ClusterReleases;
 import io.rulemaker.admin.status.HealthVerdict;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.common.release.HostReleases;
 import io.rulemaker.common.release.WitnessReleases;
 import io.rulemaker.controller.UnconfirmedChange;
