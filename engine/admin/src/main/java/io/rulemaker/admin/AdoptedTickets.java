@@ -1,7 +1,6 @@
 package io.rulemaker.admin;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Integers;
 import java.util.List;
 
 /** Selects the tickets that a handover copies from one cluster manager to the other. */
@@ -14,16 +13,8 @@ public final class AdoptedTickets {
    * it to another site since, and writes it again itself.
    */
   public static List<Element> missing(Element former, Element current) {
-    return unexpired(former, current, Long.MAX_VALUE);
-  }
-
-  /** Like {@link #missing}, but includes the tickets that expire after a time, in seconds. */
-  public static List<Element> unexpired(Element former, Element current, long nowSeconds) {
     return states(former).stream()
-        .filter(
-            state ->
-                !state.has("expires")
-                    || Integers.parse(state.get("expires")).orElse(0) > nowSeconds)
+        .filter(state -> !state.has("expires"))
         .filter(state -> states(current).stream().noneMatch(each -> isNewer(each, state)))
         .toList();
   }

@@ -269,8 +269,7 @@ public final class Adoption {
                 context, node, name, value, "Restored " + name + "=" + value + " on " + node));
   }
 
-  /** Sets a ticket to a {@code ticket_state} of another CIB. */
-  static void restoreTicket(ChangeContext context, Element state) {
+  private static void restoreTicket(ChangeContext context, Element state) {
     Map<String, String> others = new TreeMap<>();
     state.forEachAttribute(others::put);
     others.keySet().removeIf(name -> !Event.TicketChanged.isAttributeName(name));

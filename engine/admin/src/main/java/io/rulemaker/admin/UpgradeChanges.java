@@ -14,6 +14,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -133,7 +134,8 @@ public final class UpgradeChanges {
    * Restores what the status has lost when all members restarted: a node's transient attributes,
    * such as promotion scores, and on a member also the tickets. Newer values stay.
    *
-   * @param former the CIB from just before the restart of that node
+   * @param former the CIB from just before the restart of that node. Its existence proves that the
+   *     host has not rebooted, so that no other site can have been given a ticket
    */
   public static Change restoreStatus(Element former, String node) {
     return context -> {
@@ -147,8 +149,12 @@ public final class UpgradeChanges {
                   new Command.SubmitEvent(new Event.AttributeChanged(node, name, value)),
                   "Restored " + name));
       if (!NodeState.of(current, node).isExecutor()) {
-        AdoptedTickets.unexpired(former, current, Cibs.nowSeconds())
-            .forEach(ticket -> Adoption.restoreTicket(context, ticket));
+        TicketRecord.of(current)
+            .resumptions(Cibs.nowSeconds())
+            .forEach(
+                grant ->
+                    context.submit(
+                        new Command.SubmitEvent(grant), "Restored ticket " + grant.ticket()));
       }
     };
   }

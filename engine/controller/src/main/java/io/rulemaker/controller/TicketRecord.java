@@ -1,10 +1,12 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +29,9 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
   private static final String TICKETS = "committed-tickets";
   private static final String HOLDERS = "ticket-holders";
   private static final String GRANTED = "granted";
+
+  /** Marks a grant that has expired during an upgrade, until the ticket is granted or revoked. */
+  private static final String SUSPENDED = "suspended-by-upgrade";
 
   public TicketRecord {
     tickets = Map.copyOf(tickets);
@@ -71,6 +76,9 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
   public TicketRecord with(Event.TicketChanged change, long nowSeconds) {
     Map<String, String> state = new TreeMap<>(tickets.getOrDefault(change.ticket(), Map.of()));
     state.putAll(change.attributes(nowSeconds));
+    if (change.granted() != null) {
+      state.replace(SUSPENDED, "");
+    }
     Map<String, Map<String, String>> changed = new TreeMap<>(tickets);
     changed.put(change.ticket(), state);
     return new TicketRecord(changed, holders);
@@ -106,6 +114,32 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
           expired.put(name, revoked);
         });
     return new TicketRecord(expired, Map.of());
+  }
+
+  /** Returns a copy that marks the grants which an earlier record had, and this one lacks. */
+  public TicketRecord suspendedSince(TicketRecord earlier) {
+    Map<String, Map<String, String>> marked = new TreeMap<>();
+    tickets.forEach(
+        (name, state) -> {
+          Map<String, String> copy = new TreeMap<>(state);
+          if (!isGranted(state) && isGranted(earlier.tickets.getOrDefault(name, Map.of()))) {
+            copy.put(SUSPENDED, "true");
+          }
+          marked.put(name, copy);
+        });
+    return new TicketRecord(marked, holders);
+  }
+
+  /** Returns the changes that grant the marked tickets again, unless booth's lease has ended. */
+  public List<Event.TicketChanged> resumptions(long nowSeconds) {
+    return tickets.entrySet().stream()
+        .filter(each -> "true".equals(each.getValue().get(SUSPENDED)))
+        .filter(
+            each ->
+                Integers.parse(each.getValue().getOrDefault("expires", "")).orElse(Long.MAX_VALUE)
+                    > nowSeconds)
+        .map(each -> new Event.TicketChanged(each.getKey(), true, null, Map.of(SUSPENDED, "")))
+        .toList();
   }
 
   private static boolean isGranted(Map<String, String> state) {

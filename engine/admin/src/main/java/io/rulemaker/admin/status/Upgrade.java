@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes that were online at the beginning
  */
 public record Upgrade(Phase phase, String program, List<String> nodes) {
-  public static final String PROPERTY = "cluster-upgrade";
+  public static final String PROPERTY = ClusterProperties.UPGRADE;
   private static final int MAX_LISTED = 10;
 
   /** Each phase is committed before the next one begins. */

@@ -25,6 +25,7 @@ import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.status.EventReplica;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -324,7 +325,11 @@ public final class Takeover {
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
     votes.values().forEach(state -> instances.add(state.vote().instance()));
-    return TicketRecord.of(document.requireCib()).expiredUnlessHeldBy(instances);
+    TicketRecord committed = TicketRecord.of(document.requireCib());
+    TicketRecord valid = committed.expiredUnlessHeldBy(instances);
+    return self.options(document.requireCib()).text(ClusterProperties.UPGRADE).isPresent()
+        ? valid.suspendedSince(committed)
+        : valid;
   }
 
   /** Returns the event that reports joined, lost and departed nodes to the controller. */

@@ -19,6 +19,9 @@ public final class ClusterProperties {
   /** The default of {@code shutdown-escalation}, in ms. */
   public static final long DEFAULT_SHUTDOWN_ESCALATION_MS = 20 * 60_000L;
 
+  /** The property that is set while the services restart for an upgrade. */
+  public static final String UPGRADE = "cluster-upgrade";
+
   private final Map<String, String> texts = new LinkedHashMap<>();
 
   private ClusterProperties() {}
