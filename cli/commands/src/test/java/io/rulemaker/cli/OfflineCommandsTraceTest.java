@@ -134,7 +134,9 @@ class OfflineCommandsTraceTest {
     if (paths.isEmpty() && call.matches(".* (resumed>|superseded by execve).*")) {
       return true; // An earlier line has the arguments.
     } else if (call.contains(" execve")) {
-      return paths.get(0).matches(EXPECTED_PROGRAMS);
+      // "test -e" finds out whether an agent is on a mount that hangs, without running it.
+      return paths.get(0).matches(EXPECTED_PROGRAMS)
+          || call.matches(".* execve\\(\"(/usr)?/bin/test\", \\[\"test\", \"-e\", .*");
     } else if (call.contains(" connect(")) {
       return call.contains("/nscd/");
     }
