@@ -142,6 +142,13 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
         .toList();
   }
 
+  /** Returns whether the change is a resumption that a later grant or revocation has overtaken. */
+  public boolean supersedes(Event.TicketChanged change) {
+    return Boolean.TRUE.equals(change.granted())
+        && change.others().containsKey(SUSPENDED)
+        && !"true".equals(tickets.getOrDefault(change.ticket(), Map.of()).get(SUSPENDED));
+  }
+
   private static boolean isGranted(Map<String, String> state) {
     return "true".equals(state.get(GRANTED));
   }

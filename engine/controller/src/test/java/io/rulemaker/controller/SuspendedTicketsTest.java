@@ -2,6 +2,8 @@ package io.rulemaker.controller;
 
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Set;
@@ -40,5 +42,8 @@ class SuspendedTicketsTest {
         SUSPENDED.with(new Event.TicketChanged("manual", granted, null, Map.of()), 0);
 
     assertEquals(Set.of(), resumed(changed, 100));
+    Event.TicketChanged inFlight = SUSPENDED.resumptions(100).get(0);
+    assertFalse(SUSPENDED.supersedes(inFlight));
+    assertTrue(changed.supersedes(inFlight));
   }
 }

@@ -66,6 +66,10 @@ final class LeaderRecords {
         term.followers().instances(), registry.recordsToCommit().names(NodeRecord.State.MAY_RUN));
   }
 
+  boolean supersede(Event.@Nullable TicketChanged change) {
+    return change != null && tickets.supersedes(change);
+  }
+
   void handleCommit(Set<String> storedBy) {
     upToDate = storedBy;
 

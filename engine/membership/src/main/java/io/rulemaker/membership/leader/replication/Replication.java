@@ -343,6 +343,10 @@ public final class Replication {
   }
 
   private boolean prepare(ConfigurationChange change) {
+    if (records.supersede(change.ticket)) {
+      change.reply(new Reply.Done("the ticket was granted or revoked in the meantime"));
+      return false;
+    }
     Element requested = change.configuration;
     Optional<Reply> refusal = builder.build(change, committed.cib());
     if (refusal.isPresent()) {
