@@ -102,7 +102,11 @@ class SbdAdoptionLabTest {
     awaitPacemaker();
     pacemaker.load(lab, FIRST, SERVICE + fencing + "property stonith-enabled=true\n");
     run(FIRST, "crm_ticket --ticket sales --grant --force; crm_resource --wait");
-    onAll("test -e /run/db && systemctl is-active sbd");
+    for (String host : lab.plan().hostNames()) {
+      await("db runs on " + host, () -> lab.attempt(host, "test", "-e", "/run/db").succeeded());
+    }
+    awaitPacemaker();
+    onAll("systemctl is-active sbd");
   }
 
   private void awaitPacemaker() throws LabException {
