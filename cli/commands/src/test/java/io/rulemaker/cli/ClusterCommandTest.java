@@ -110,9 +110,12 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initPrintsNextStepsInOrder() {
+  void initPrintsNextStepsInOrder() throws IOException {
     String data = "--data=" + directory.resolve("other");
-    run("w1", "init", "shop", "a=127.0.0.1", "b=127.0.0.2", "--node=a", "--witness=10.0.0.3", data);
+    try (TestWitness witness = new TestWitness()) {
+      String option = "--witness=" + witness.address();
+      run("w1", "init", "shop", "a=127.0.0.1", "b=127.0.0.2", "--node=a", option, data);
+    }
 
     String steps = "(?s).*witness enroll.*node run.*cluster invite.*cluster watchdog enable.*";
     assertTrue(out.toString().matches(steps), out::toString);
@@ -330,7 +333,8 @@ class ClusterCommandTest {
     join("s1", "s2", "s2");
     String yaml = Files.readString(config("s2")) + "decision-timeout: 40s\n";
     Files.writeString(config("s2"), yaml);
-    assertEquals(ExitCodes.EXISTS, run("s2", "join", "127.0.0.1:1", "CODE"), "it has a key");
+    assertEquals(
+        ExitCodes.EXISTS, run("s2", "join", "127.0.0.1:1", "0".repeat(32)), "it has a key");
     Files.delete(config("s2").resolveSibling(KeyFiles.KEY));
     TestInvitation other = new TestInvitation(config("s1"), "x1");
     assertEquals(ExitCodes.EXISTS, run("s2", "join", other.arguments()), "another node's code");
