@@ -35,9 +35,14 @@ public final class CommandErrorHandling {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // In crmsh syntax, '@NAME' is a template, not a file.
     commandLine.setParameterExceptionHandler(
-        (exception, arguments) -> usageError(exception, console));
+        (exception, arguments) -> usageError(exception, List.of(arguments), console));
     commandLine.setExecutionExceptionHandler(
-        (exception, line, result) -> report(exception, console));
+        (exception, line, result) -> {
+          int exitCode = report(exception, console);
+          new JsonError(message(exception), exitCode)
+              .printIfRequested(result.originalArgs(), line.getCommandSpec(), console);
+          return exitCode;
+        });
     commandLine.setExecutionStrategy(
         result -> {
           if (!result.hasSubcommand()
@@ -61,7 +66,8 @@ public final class CommandErrorHandling {
     commandLine.getSubcommands().values().forEach(CommandErrorHandling::describe);
   }
 
-  private static int usageError(ParameterException exception, Console console) {
+  private static int usageError(
+      ParameterException exception, List<String> arguments, Console console) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
     String name = command.qualifiedName();
     String problem = firstLine(exception.getMessage());
@@ -75,6 +81,7 @@ public final class CommandErrorHandling {
       problem = unknownCommand(command, unmatched.getUnmatched().get(0));
     }
     console.warn(problem + " (see '" + name + " --help')");
+    new JsonError(problem, ExitCodes.USAGE).printIfRequested(arguments, command, console);
     return ExitCodes.USAGE;
   }
 
@@ -113,21 +120,21 @@ public final class CommandErrorHandling {
 
   /** Prints the message of an error, and returns its exit code. */
   public static int report(Exception exception, Console console) {
-    int exitCode = exitCode(exception);
-    boolean expected = exception instanceof CommandFailure || exception instanceof AdminException;
-    if (exitCode == ExitCodes.INTERNAL && !expected) {
-      console.warn(
-          "internal error: %s: %s (set RULEMAKER_DEBUG=1 for a stack trace)"
-              .formatted(
-                  exception.getClass().getSimpleName(),
-                  firstLine(String.valueOf(exception.getMessage()))));
-    } else {
-      console.warn(exception.getMessage());
-    }
+    console.warn(message(exception));
     if (Program.debugging()) {
       exception.printStackTrace(console.err());
     }
-    return exitCode;
+    return exitCode(exception);
+  }
+
+  private static String message(Exception exception) {
+    boolean expected = exception instanceof CommandFailure || exception instanceof AdminException;
+    return exitCode(exception) == ExitCodes.INTERNAL && !expected
+        ? "internal error: %s: %s (set RULEMAKER_DEBUG=1 for a stack trace)"
+            .formatted(
+                exception.getClass().getSimpleName(),
+                firstLine(String.valueOf(exception.getMessage())))
+        : exception.getMessage();
   }
 
   private static int exitCode(Exception exception) {

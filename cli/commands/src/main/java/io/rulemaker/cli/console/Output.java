@@ -37,6 +37,8 @@ public final class Output {
   @Option(names = "--json", description = "Same as --output-as=json.")
   private boolean json;
 
+  private boolean printedJson;
+
   public Output(Console console) {
     this.console = console;
   }
@@ -48,6 +50,7 @@ public final class Output {
       text.run();
     } else {
       console.line(toJson(result));
+      printedJson = true;
       console.flush();
     }
   }
@@ -124,7 +127,11 @@ public final class Output {
     return list;
   }
 
-  private static String toJson(Object result) {
+  boolean hasPrintedJson() {
+    return printedJson;
+  }
+
+  static String toJson(Object result) {
     try {
       return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(result);
     } catch (JsonProcessingException e) {
