@@ -375,7 +375,7 @@ class JGroupsLinkSecurityTest {
     assertEquals(
         "node key '"
             + missing
-            + "' does not exist; join this node again with 'rulemaker cluster invite' on a member",
+            + "' does not exist; join this node again with 'rulemaker cluster invite NODE --new-key' on a member",
         openError(settings("127.0.0.1:5405", missing)));
     Path garbage = Files.writeString(dir.resolve("garbage"), "secret");
     Files.setPosixFilePermissions(garbage, PosixFilePermissions.fromString("rw-------"));

@@ -19,9 +19,11 @@ public final class TestInvitation {
   private final StringWriter output = new StringWriter();
   private final CompletableFuture<Integer> exitCode;
 
-  /** Invites a node, and waits until its code is printed. */
+  /** Invites a node, even if it has joined before, and waits until its code is printed. */
   public TestInvitation(Path config, String node) {
-    String[] words = {"cluster", "invite", node, "--listen=127.0.0.1:0", "--config=" + config};
+    String[] words = {
+      "cluster", "invite", node, "--new-key", "--listen=127.0.0.1:0", "--config=" + config
+    };
     Console console = new Console(new PrintWriter(output), new PrintWriter(output));
     exitCode =
         CompletableFuture.supplyAsync(

@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Changes to the cluster-wide settings and users of the web console and the HTTPS API. */
@@ -24,15 +25,24 @@ public final class ConsoleChanges {
     return edit("Disabled the console", settings -> settings.withPort(ConsoleSettings.DISABLED));
   }
 
+  /** Adds a user, unless it exists with the same role and token. */
   public static Change addUser(String name, ConsoleSettings.Account account) {
+    return addUser(name, account, account::equals);
+  }
+
+  /** Adds a user, unless it exists. Fails if the existing account is not acceptable. */
+  public static Change addUser(
+      String name, ConsoleSettings.Account account, Predicate<ConsoleSettings.Account> acceptable) {
     return edit(
         "Added user " + name,
         settings -> {
-          if (settings.users().containsKey(name)) {
+          ConsoleSettings.Account existing = settings.users().get(name);
+          if (existing != null && !acceptable.test(existing)) {
             throw ALREADY_EXISTS.exception(
-                "User '%s' already exists. To issue a new token, remove the user first.", name);
+                "User '%s' already exists with another %s. To change it, remove the user first.",
+                name, existing.role().equals(account.role()) ? "token" : "role");
           }
-          return settings.withUser(name, account);
+          return existing == null ? settings.withUser(name, account) : settings;
         });
   }
 

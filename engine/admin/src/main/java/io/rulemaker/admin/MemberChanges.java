@@ -19,8 +19,10 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import java.io.InterruptedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,7 +50,9 @@ public final class MemberChanges {
   /** Changes the addresses of existing members. */
   public static Change setAddresses(List<Command.MemberAddress> members) {
     return context -> {
-      Set<String> existing = Members.of(context.state().cib()).map(Members::names).orElse(Set.of());
+      Map<String, List<String>> current =
+          Members.of(context.state().cib()).map(Members::addresses).orElse(Map.of());
+      Set<String> existing = new TreeSet<>(current.keySet());
       for (Command.MemberAddress member : members) {
         if (!existing.contains(member.node())) {
           throw INVALID_ARGUMENT.exception(
@@ -58,9 +62,15 @@ public final class MemberChanges {
       }
       context.connection().ask(new Command.AddMembers(members), Reply.Done.class);
       for (Command.MemberAddress member : members) {
-        context.completed(
-            "Set the addresses of %s to %s; they take effect when its service restarts"
-                .formatted(member.node(), member.addresses()));
+        if (member.addresses().equals(current.get(member.node()))) {
+          context.note(
+              "Nothing to change: %s has the addresses %s."
+                  .formatted(member.node(), member.addresses()));
+        } else {
+          context.completed(
+              "Set the addresses of %s to %s; they take effect when its service restarts"
+                  .formatted(member.node(), member.addresses()));
+        }
       }
     };
   }
@@ -200,7 +210,12 @@ public final class MemberChanges {
    */
   public static Change addWitness(IntFunction<String> lookUp) {
     return context -> {
-      String witness = lookUp.apply(requireAllConnected(context.state()));
+      Reply.State before = context.state();
+      String witness = lookUp.apply(memberNames(before).size());
+      if (!witness.equals(
+          ClusterProperties.of(before.cib(), Cibs.nowSeconds()).value(WITNESS_PROPERTY))) {
+        requireAllConnected(before);
+      }
       context
           .dependOnWholeConfiguration()
           .edit(
@@ -248,11 +263,7 @@ public final class MemberChanges {
    * keep using the old witness.
    */
   private static int requireAllConnected(Reply.State state) {
-    List<String> members =
-        Cibs.nodes(state.cib()).stream()
-            .filter(node -> !"remote".equals(node.get("type")))
-            .map(node -> node.get("uname"))
-            .toList();
+    List<String> members = memberNames(state);
     List<String> missing =
         members.stream().filter(member -> !state.members().contains(member)).toList();
     if (!missing.isEmpty()) {
@@ -261,6 +272,13 @@ public final class MemberChanges {
           String.join(", ", missing));
     }
     return members.size();
+  }
+
+  private static List<String> memberNames(Reply.State state) {
+    return Cibs.nodes(state.cib()).stream()
+        .filter(node -> !"remote".equals(node.get("type")))
+        .map(node -> node.get("uname"))
+        .toList();
   }
 
   private static Optional<PeerLink> witness(Reply.State state) {

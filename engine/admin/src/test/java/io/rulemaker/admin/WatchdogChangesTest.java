@@ -74,6 +74,16 @@ class WatchdogChangesTest {
   }
 
   @Test
+  void enablingAgainChangesNothing() {
+    cluster.cib.descendants("cluster_property_set").get(0).addPair("m", "maintenance-mode", "true");
+    assertTrue(enable(ChangeOptions.DEFAULT).changed());
+    cluster.receivedCommands.clear();
+
+    assertFalse(enable(ChangeOptions.DEFAULT).changed());
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
   void namesEveryMemberThatCannotComply() {
     problems.put("n2", "it has no device");
     cluster.members = List.of("n1", "n2");

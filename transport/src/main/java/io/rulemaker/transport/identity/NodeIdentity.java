@@ -63,7 +63,7 @@ public final class NodeIdentity {
       NodeIdentity identity = new NodeIdentity(new KeyFiles(keyFile), System::nanoTime);
       if (!identity.node.equals(node)) {
         throw new IOException(
-            "node key '%s' belongs to '%s', not '%s'; delete it, and join this node again with 'rulemaker cluster invite' on a member"
+            "node key '%s' belongs to '%s', not '%s'; delete it, and join this node again with 'rulemaker cluster invite NODE --new-key' on a member"
                 .formatted(keyFile, identity.node, node));
       }
       return identity;
@@ -152,7 +152,7 @@ public final class NodeIdentity {
 
   /** Returns the steps that give a node a new key and the current key list. */
   public static String newKeyRemedy(String node) {
-    return ("Run 'rulemaker cluster invite %1$s' on another member. On %1$s, stop the service, delete"
+    return ("Run 'rulemaker cluster invite %1$s --new-key' on another member. On %1$s, stop the service, delete"
             + " node.key (after a snapshot restore, also cib/ in the data directory), and run the"
             + " printed command")
         .formatted(node);

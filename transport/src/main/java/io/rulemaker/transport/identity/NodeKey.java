@@ -127,14 +127,14 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
     } catch (NoSuchFileException e) {
       throw error(
           file,
-          "does not exist; join this node again with 'rulemaker cluster invite' on a member",
+          "does not exist; join this node again with 'rulemaker cluster invite NODE --new-key' on a member",
           e);
     } catch (AccessDeniedException e) {
       throw error(file, "cannot be read: permission denied", e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw error(
           file,
-          "is corrupt; delete it, and join this node again with 'rulemaker cluster invite' on a member",
+          "is corrupt; delete it, and join this node again with 'rulemaker cluster invite NODE --new-key' on a member",
           e);
     }
   }

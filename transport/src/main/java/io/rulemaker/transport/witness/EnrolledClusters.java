@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,20 @@ public final class EnrolledClusters {
       Files.setPosixFilePermissions(
           DurableFile.createDirectories(enrollments), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
-    Path file = enrollments.resolve(member.cluster());
+    Path file = fileOf(enrollments, member);
     DurableFile.write(file, Bytes.utf8(member + "\n"), DurableFile.Access.PUBLIC);
     return file;
+  }
+
+  /** Returns whether a cluster is enrolled with exactly this key. */
+  public static boolean isEnrolled(Path enrollments, PublicNodeKey member) throws IOException {
+    Path file = fileOf(enrollments, member);
+    return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), Bytes.utf8(member + "\n"));
+  }
+
+  /** Returns the enrollment file of a member's cluster. */
+  public static Path fileOf(Path enrollments, PublicNodeKey member) {
+    return enrollments.resolve(member.cluster());
   }
 
   /** Returns the entry of the member that presents a certificate chain; throws for other hosts. */

@@ -191,7 +191,7 @@ class ExecutorChannelTest {
             "a authentication failed: the key of this node is outdated or revoked. Run 'rulemaker"
                 + " cluster invite "
                 + name
-                + "'");
+                + " --new-key'");
   }
 
   @Test
@@ -206,7 +206,7 @@ class ExecutorChannelTest {
 
     start("b", members())
         .awaitPrefix(
-            "a authentication failed: the keys on this host are outdated. Run 'rulemaker cluster invite b'");
+            "a authentication failed: the keys on this host are outdated. Run 'rulemaker cluster invite b --new-key'");
   }
 
   @Test

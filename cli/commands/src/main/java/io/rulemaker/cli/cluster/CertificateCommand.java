@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import com.google.common.net.InetAddresses;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -13,9 +14,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -50,13 +55,11 @@ public final class CertificateCommand implements Callable<Integer> {
     output.rejectXml();
     NodeConfig config = cluster.config();
     Path file = config.http().certificate();
-    if (!Files.exists(file)) {
+    boolean changed = !Files.exists(file);
+    if (changed) {
       create(file, config);
-    } else if (!names.isEmpty()) {
-      throw ALREADY_EXISTS.exception(
-          "Certificate '%s' already exists. Remove it to create one with other names.", file);
     }
-    show(file);
+    show(file, changed);
     return ExitCodes.OK;
   }
 
@@ -73,14 +76,34 @@ public final class CertificateCommand implements Callable<Integer> {
     output.console.warn("Created " + file + " for " + String.join(", ", all) + ".");
   }
 
-  private void show(Path file) {
+  /** Fails if an existing certificate lacks a requested name. */
+  private void requireNames(Path file, X509Certificate certificate) throws CertificateException {
+    Collection<List<?>> entries = certificate.getSubjectAlternativeNames();
+    List<String> valid =
+        entries == null
+            ? List.of()
+            : entries.stream().map(it -> canonical(it.get(1).toString())).toList();
+    if (!names.stream().map(CertificateCommand::canonical).allMatch(valid::contains)) {
+      throw ALREADY_EXISTS.exception(
+          "Certificate '%s' already exists. Remove it to create one with other names.", file);
+    }
+  }
+
+  private static String canonical(String name) {
+    return InetAddresses.isInetAddress(name)
+        ? InetAddresses.toAddrString(InetAddresses.forString(name))
+        : name.toLowerCase(Locale.ROOT);
+  }
+
+  private void show(Path file, boolean changed) {
     try {
       ServerCertificate certificate = ServerCertificate.read(file);
+      requireNames(file, certificate.chain().get(0));
       String expires = certificate.chain().get(0).getNotAfter().toInstant().toString();
       String fingerprint = certificate.fingerprint();
       String pem = certificate.certificateChainPem();
       output.show(
-          Map.of("expires", expires, "sha256", fingerprint, "pem", pem),
+          Map.of("changed", changed, "expires", expires, "sha256", fingerprint, "pem", pem),
           List.of("# Expires " + expires, "# SHA-256 " + fingerprint, pem.stripTrailing()));
     } catch (IOException | GeneralSecurityException e) {
       throw INVALID_INPUT.exception(e);

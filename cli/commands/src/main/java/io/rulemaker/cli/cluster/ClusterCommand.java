@@ -62,7 +62,7 @@ import picocli.CommandLine.Option;
       "Create a cluster, and manage its members, users and backups. To create one:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2",
       "                      rulemaker cluster invite --now",
-      "  on each other host: run the join command that 'invite' prints"
+      "  on each other host: run the join command that 'invite' prints",
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {
@@ -71,12 +71,12 @@ import picocli.CommandLine.Option;
       "65:the inviting host's data or a required file cannot be read",
       "69:cannot listen for joining hosts, or the service failed to start",
       "74:a file cannot be written",
-      "77:the join code was already used or has expired",
+      "77:the join code was already used or has expired, or this host was removed",
       "78:node.yaml is invalid",
       "102:cannot connect to the node service",
       "106:the cluster has no quorum",
       "107:the operation is unsafe and was not confirmed",
-      "108:this host is already a member, or the object already exists",
+      "108:this host is set up with other settings, or the object already exists",
       "124:some hosts did not join, stop or replace their keys in time"
     })
 public final class ClusterCommand {
@@ -167,7 +167,9 @@ public final class ClusterCommand {
 
     List<String> removed = new ArrayList<>();
     KeyFiles keys = new KeyFiles(config.key());
-    for (Path path : List.of(config.data(), keys.key(), keys.list(), keys.lock(), file())) {
+    Path receipt = JoinReceipt.of(config).file();
+    for (Path path :
+        List.of(config.data(), keys.key(), keys.list(), keys.lock(), receipt, file())) {
       if (Files.exists(path)) {
         remove(path);
         removed.add(path.toString());

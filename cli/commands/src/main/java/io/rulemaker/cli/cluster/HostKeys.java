@@ -4,10 +4,13 @@ import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.LocalDirectory;
@@ -35,6 +38,12 @@ record HostKeys(NodeConfig config) {
     } catch (IOException e) {
       throw INVALID_INPUT.exception(e);
     }
+  }
+
+  /** Returns the list with the removals that the service may not have written to it yet. */
+  KeyList currentList() {
+    KeyList list = list();
+    return storedCib().flatMap(Members::of).map(list::revokeRemoved).orElse(list);
   }
 
   PublicNodeKey own() {
@@ -100,6 +109,17 @@ record HostKeys(NodeConfig config) {
     return update(list -> list.enroll(key, number.orElse(EnrolledKey.EXECUTOR)));
   }
 
+  /**
+   * Admits a member unless its name has an entry. The new entry has the lowest precedence, so that
+   * it cannot undo a removal or revocation that this host has not learned yet.
+   */
+  void enrollFirst(PublicNodeKey key) {
+    int number =
+        numberOf(key.node())
+            .orElseThrow(() -> TRY_AGAIN.exception("'%s' is not a member yet", key.node()));
+    update(list -> list.find(key.node()).isPresent() ? list : list.enrollLocally(key, number));
+  }
+
   /** Changes the key list of the cluster, and returns the result. */
   KeyList update(UnaryOperator<KeyList> change) {
     requireMember();
@@ -121,12 +141,17 @@ record HostKeys(NodeConfig config) {
   }
 
   private Members members() {
+    return storedCib()
+        .flatMap(Members::of)
+        .orElseGet(() -> Members.first(config.members().keySet(), Map.of(), false));
+  }
+
+  Optional<Element> storedCib() {
     try {
       return new FileConfigurationStore(
               new LocalDirectory(config.data().resolve("cib")), text -> {})
           .load()
-          .flatMap(document -> Members.of(document.cib()))
-          .orElseGet(() -> Members.first(config.members().keySet(), Map.of(), false));
+          .map(MemberDocument::cib);
     } catch (StoreException e) {
       throw INVALID_INPUT.exception(e);
     }

@@ -35,8 +35,22 @@ final class HostProgram {
     }
   }
 
-  static void startService(Output output) {
+  /** Enables and starts the node service, and returns whether that has changed anything. */
+  static boolean startService(Output output) {
+    if (isService("is-enabled") && isService("is-active")) {
+      return false;
+    }
     run(output, START.split(" "));
+    return true;
+  }
+
+  private static boolean isService(String query) {
+    try {
+      ProcessBuilder systemctl = new ProcessBuilder("systemctl", "--quiet", query, "rulemaker");
+      return systemctl.inheritIO().start().onExit().join().exitValue() == 0;
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(e, "Cannot run 'systemctl': %s", e.getMessage());
+    }
   }
 
   /** Runs a program without a shell, and fails unless it exits with 0. */

@@ -1,27 +1,24 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.Bus;
-import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeConfig.ConfigException;
-import io.rulemaker.node.config.NodeConfigReader;
-import io.rulemaker.transport.jgroups.Addresses;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +32,7 @@ import picocli.CommandLine.ParentCommand;
     description =
         "Create a cluster with this host as its first member. Writes this host's"
             + " private key (readable only by root), node.yaml, and an initial configuration"
-            + " that lists the nodes.")
+            + " that lists the nodes. Repeating the command changes nothing.")
 public final class InitCommand implements Callable<Integer> {
   @ParentCommand private ClusterCommand cluster;
   @Mixin private Output output;
@@ -88,23 +85,39 @@ public final class InitCommand implements Callable<Integer> {
     boolean kafka = brokers.bus() instanceof Bus.Kafka;
     checks.onlyIf(kafka, "with --bootstrap", "--replication", "--bus-property");
     checks.onlyIf(!kafka, "without --bootstrap", "--force");
-    int port = kafka ? 0 : AddressArgumentParser.PORT;
-    Map<String, String> sorted = new TreeMap<>();
-    members.forEach(
-        (member, typed) ->
-            sorted.put(member, String.join(",", AddressArgumentParser.read(member, typed, port))));
-    String self = ClusterCommand.member(node, sorted.keySet());
-    write(self, sorted);
-    output.progress("This host is " + self + ", the first member of cluster " + name + ".");
+    MemberList listed = MemberList.parse(members, kafka ? 0 : AddressArgumentParser.PORT);
+    String self = ClusterCommand.member(node, listed.names());
+    NewCluster settings = NewCluster.of(cluster.file(), name, self, listed, data, brokers.bus());
+    boolean changed = !Files.exists(cluster.file());
+    if (changed) {
+      create(settings, listed);
+      output.progress("This host is " + self + ", the first member of cluster " + name + ".");
+    } else {
+      requireSame(ExistingNode.of(cluster.config()), settings, listed);
+      output.progress("Nothing to change: this host is " + self + " of cluster " + name + ".");
+    }
+    int count = listed.names().size();
     String start = cluster.startCommand();
     List<String> enrollment = enrollment();
-    List<String> fencing = fencingAdvice(sorted.size());
+    List<String> fencing = fencingAdvice(count);
     List<String> advice = Stream.concat(enrollment.stream(), fencing.stream()).toList();
     output.show(
-        Map.of("cluster", name, "node", self, "advice", advice, "startCommand", start),
-        Stream.of(enrollment, startSteps(start, sorted.size()), fencing)
-            .flatMap(List::stream)
-            .toList());
+        Map.of(
+            "changed",
+            changed,
+            "cluster",
+            name,
+            "node",
+            self,
+            "advice",
+            advice,
+            "startCommand",
+            start),
+        changed
+            ? Stream.of(enrollment, startSteps(start, count), fencing)
+                .flatMap(List::stream)
+                .toList()
+            : List.of());
     return ExitCodes.OK;
   }
 
@@ -137,43 +150,54 @@ public final class InitCommand implements Callable<Integer> {
     return List.of();
   }
 
-  private static void requireUsableAddresses(NodeConfig config) {
+  private static void requireUsableAddresses(NewCluster settings) {
+    NodeConfig config = settings.config();
     AddressArgumentParser.requireLocal(
         config.node(), config.addresses(), "Correct the address, or specify another --node");
-    try {
-      Addresses.own(config.node(), config.addresses(), config.members());
-      Addresses.requireOneFamilyPerLink(config.members());
-    } catch (LinkException e) {
+    Optional<String> problem = settings.whyUnconnectable();
+    if (problem.isPresent()) {
       throw INVALID_ARGUMENT.exception(
-          e, "Cannot create the cluster: %s. Use --force to create it anyway.", e.getMessage());
+          "Cannot create the cluster: %s. Use --force to create it anyway.", problem.get());
     }
   }
 
-  /** Validates the future node.yaml. Its line numbers mean nothing to the user yet. */
-  private NodeConfig parse(String yaml) {
-    try {
-      return NodeConfigReader.parse(cluster.file(), yaml);
-    } catch (ConfigException e) {
-      String problem =
-          e.getMessage().replaceFirst(Pattern.quote(cluster.file() + ":") + "\\d+: ", "");
-      throw INVALID_ARGUMENT.exception(e, "Cannot create the cluster: %s.", problem);
+  private void create(NewCluster settings, MemberList listed) throws CommandFailure {
+    if (!force && settings.config().bus() instanceof Bus.JGroups) {
+      requireUsableAddresses(settings);
     }
-  }
-
-  private void write(String self, Map<String, String> sorted) throws CommandFailure {
-    if (Files.exists(cluster.file())) {
-      throw ClusterFiles.exists(cluster.file());
-    }
-    String yaml = ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus());
-    NodeConfig config = parse(yaml);
-    if (!force && config.bus() instanceof Bus.JGroups) {
-      requireUsableAddresses(config);
-    }
-    Map<String, String> options = new LinkedHashMap<>();
+    Map<String, String> properties = new LinkedHashMap<>();
     if (witness != null) {
-      options.put("witness", ClusterWitnessCommand.lookUp(witness, sorted.size()).toString());
+      int count = listed.names().size();
+      properties.put("witness", ClusterWitnessCommand.lookUp(witness, count).toString());
     }
-    ClusterFiles.write(cluster.file(), yaml, brokers.containSecrets());
-    cluster.begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
+    settings.create(cluster, properties, brokers.containSecrets());
+  }
+
+  /** Fails if the command requests something that the existing cluster does not have. */
+  private void requireSame(ExistingNode host, NewCluster settings, MemberList listed) {
+    host.requireSettings(settings.config());
+    for (String member : host.neverEnrolled(listed)) {
+      if (!host.config().members().containsKey(member)) {
+        throw ALREADY_EXISTS.exception(
+            "Cluster '%s' already exists without '%s'. Add it with 'rulemaker cluster invite'.",
+            name, member);
+      }
+    }
+    if (witness != null && !hasWitness(host.config())) {
+      throw ALREADY_EXISTS.exception(
+          "Cluster '%s' already exists without the witness '%s'. Add it with 'rulemaker cluster"
+              + " witness add'.",
+          name, witness);
+    }
+    host.laterChanges(listed).forEach(output.console::warn);
+  }
+
+  private boolean hasWitness(NodeConfig config) {
+    String requested = ClusterWitnessCommand.address(witness).where();
+    return new HostKeys(config)
+        .storedCib()
+        .map(cib -> ClusterProperties.of(cib, Cibs.nowSeconds()).value("witness"))
+        .filter(stored -> ClusterWitnessCommand.address(stored).where().equals(requested))
+        .isPresent();
   }
 }

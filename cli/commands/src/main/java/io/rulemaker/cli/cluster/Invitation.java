@@ -2,6 +2,7 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.common.AdminException;
@@ -9,6 +10,7 @@ import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.node.config.NodeRole;
 import io.rulemaker.node.https.ServerCertificate;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.HandshakeLimiter;
@@ -40,9 +42,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A temporary TLS server that enrolls the public key of a host with a valid join code, and sends it
- * the files needed to join this cluster. Codes are single-use and valid until this object is
- * closed. The TLS key and certificate exist only in this object, so recorded traffic cannot be
- * decrypted later, even with the code.
+ * the files needed to join this cluster. Codes are valid until this object is closed, and random
+ * ones only once. The TLS key and certificate exist only in this object, so recorded traffic cannot
+ * be decrypted later, even with the code.
  */
 final class Invitation implements AutoCloseable {
   /**
@@ -58,6 +60,15 @@ final class Invitation implements AutoCloseable {
       Require.name(node, "node");
       Require.name(role, "role");
       addresses = Require.copyOrEmpty(addresses, "addresses");
+    }
+
+    static Guest member(String node, List<String> addresses) {
+      return new Guest(node, NodeRole.MEMBER_NAME, addresses);
+    }
+
+    @JsonIgnore
+    boolean isMember() {
+      return role.equals(NodeRole.MEMBER_NAME);
     }
   }
 
@@ -85,6 +96,9 @@ final class Invitation implements AutoCloseable {
       return new String(files.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8);
     }
   }
+
+  /** The default port. */
+  static final int PORT = 7810;
 
   private static final Welcome REJECTION =
       rejection("the code was already used or has expired; request a new invitation");
@@ -130,18 +144,26 @@ final class Invitation implements AutoCloseable {
   }
 
   /** The invited host of a join code, and the files to send to that host. */
-  private record Offer(Guest guest, Map<String, byte[]> files) {}
+  private record Offer(Guest guest, Map<String, byte[]> files, boolean singleUse) {}
 
   /**
    * Starts listening for join requests.
    *
    * @param nodePort the port on which this node listens for other nodes
-   * @throws IOException if it cannot listen; the one-line message is meant for the operator
+   * @throws IOException if it cannot listen; the message is meant for the operator, and lacks a
+   *     final period
    */
   Invitation(InetSocketAddress listen, int nodePort, Enrollment enrollment) throws IOException {
+    this(listen, ServerCertificate.generate(List.of("invitation")), nodePort, enrollment);
+  }
+
+  /** Starts listening with a certificate that was generated for this invitation. */
+  Invitation(
+      InetSocketAddress listen, ServerCertificate certificate, int nodePort, Enrollment enrollment)
+      throws IOException {
     this.enrollment = enrollment;
     this.nodePort = nodePort;
-    this.certificate = ServerCertificate.generate(List.of("invitation"));
+    this.certificate = certificate;
     this.context = PeerTls.context(certificate.key(), certificate.chain(), guests -> {});
     this.server = new ServerSocket();
     try {
@@ -150,7 +172,7 @@ final class Invitation implements AutoCloseable {
     } catch (IOException e) {
       server.close();
       throw new IOException(
-          "Cannot listen on '%s': %s. Stop any other 'cluster invite', or use --listen."
+          "Cannot listen on '%s': %s. Stop any other 'cluster invite' or 'cluster setup'"
               .formatted(listen, e.getMessage()),
           e);
     }
@@ -169,8 +191,13 @@ final class Invitation implements AutoCloseable {
   synchronized JoinCode invite(Guest guest, Map<String, byte[]> files)
       throws GeneralSecurityException {
     JoinCode code = JoinCode.make(certificate.chain().get(0));
-    codes.put(code, new Offer(guest, Map.copyOf(files)));
+    codes.put(code, new Offer(guest, Map.copyOf(files), true));
     return code;
+  }
+
+  /** Accepts a code that a host derives itself. The {@link Enrollment} must limit its use. */
+  synchronized void accept(JoinCode code, Guest guest, Map<String, byte[]> files) {
+    codes.put(code, new Offer(guest, Map.copyOf(files), false));
   }
 
   /** Returns the next host that joins, or null once {@link System#nanoTime} passes the deadline. */
@@ -243,7 +270,11 @@ final class Invitation implements AutoCloseable {
   /** Returns the offer for a secret, or null if no code matches. A redeemed code is invalid. */
   private synchronized Offer find(byte[] secret, boolean redeem) {
     Optional<JoinCode> code = codes.keySet().stream().filter(it -> it.admits(secret)).findFirst();
-    return code.map(redeem ? codes::remove : codes::get).orElse(null);
+    Offer offer = code.map(codes::get).orElse(null);
+    if (offer != null && redeem && offer.singleUse()) {
+      codes.remove(code.get());
+    }
+    return offer;
   }
 
   @Override

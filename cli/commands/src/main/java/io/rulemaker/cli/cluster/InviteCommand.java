@@ -1,41 +1,22 @@
 package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.MemberChanges;
-import io.rulemaker.admin.change.Caller;
-import io.rulemaker.admin.change.ChangeListener;
-import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.Arguments;
 import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
-import io.rulemaker.membership.Command.MemberAddress;
-import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.SocketConnection;
-import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
 import io.rulemaker.transport.identity.Bytes;
-import io.rulemaker.transport.identity.EnrolledKey;
-import io.rulemaker.transport.identity.KeyList;
-import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +24,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,13 +35,11 @@ import picocli.CommandLine.ParentCommand;
     name = "invite",
     description = {
       "Invite hosts to join the cluster. Prints a command with a single-use code for each host and"
-          + " waits until all have joined.",
+          + " waits until all have joined. Hosts that have joined before are skipped.",
       "A new member is added to the running cluster, and gets a vote as soon as its service is"
           + " running. No resources are moved and no services are restarted."
     })
 public final class InviteCommand implements Callable<Integer> {
-  private static final int PORT = 7810;
-
   @ParentCommand private ClusterCommand cluster;
   @Mixin private Output output;
 
@@ -79,7 +57,7 @@ public final class InviteCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       description =
           "Address on which to listen for joining hosts (default: this host's first address, port "
-              + PORT
+              + Invitation.PORT
               + ").")
   private String listen;
 
@@ -108,10 +86,27 @@ public final class InviteCommand implements Callable<Integer> {
   private boolean asMember;
 
   @Option(
+      names = "--new-key",
+      description =
+          "Also invite nodes that have joined before, such as a reinstalled host. Joining replaces"
+              + " their keys.")
+  private boolean newKey;
+
+  @Option(
       names = {"-n", "--dry-run"},
       description =
           "Show which nodes would be invited, and in which role, without changing anything.")
   private boolean dryRun;
+
+  /**
+   * The JSON form of the result.
+   *
+   * @param joined the requested nodes that had already joined
+   */
+  record Result(boolean changed, String cluster, List<Issued> invitations, List<String> joined) {}
+
+  /** The arguments of {@code cluster join} for one node, and the whole command. */
+  record Issued(String node, String address, String code, String command) {}
 
   @Override
   public Integer call() throws CommandFailure {
@@ -125,29 +120,28 @@ public final class InviteCommand implements Callable<Integer> {
     }
     NodeConfig config = cluster.config();
     new HostKeys(config).requireMember();
-    Members members = members(config);
-    List<Invitation.Guest> guests =
+    Admission admission = Admission.of(cluster.file(), config);
+    Members members = admission.members();
+    List<Invitation.Guest> requested =
         names(config, members).stream().map(name -> guest(name, config, members)).toList();
+    List<Invitation.Guest> guests =
+        requested.stream().filter(guest -> newKey || !admission.hasJoined(guest)).toList();
+    List<String> joined =
+        requested.stream().filter(it -> !guests.contains(it)).map(Invitation.Guest::node).toList();
+    joined.forEach(
+        name -> output.progress(name + " has already joined. If it lost its key, use --new-key."));
     if (dryRun) {
       output.list(guests, guest -> "[dry run] Invite " + guest.node() + " as " + guest.role());
       return ExitCodes.OK;
     }
-    if (now) {
-      HostProgram.startService(output);
+    boolean started = now && HostProgram.startService(output);
+    if (guests.isEmpty()) {
+      output.show(new Result(started, config.cluster(), List.of(), joined));
+    } else {
+      admission.addMembers(guests, output);
+      invite(admission, guests, joined, validityMs);
     }
-    addMembers(config, members, guests);
-    invite(config, members, guests, validityMs);
     return ExitCodes.OK;
-  }
-
-  /** Returns the members that the service knows, or those of node.yaml if it is not running. */
-  private static Members members(NodeConfig config) {
-    Members configured = Members.first(config.members().keySet(), config.members(), false);
-    try (LiveConnection local = new SocketConnection(config.socket())) {
-      return Members.of(local.state().cib()).orElse(configured);
-    } catch (AdminException e) {
-      return configured;
-    }
   }
 
   private List<String> names(NodeConfig config, Members members) {
@@ -196,78 +190,40 @@ public final class InviteCommand implements Callable<Integer> {
             name, NodeRole.MEMBER_NAME, AddressArgumentParser.read(name, typed, config.port()));
   }
 
-  /** Adds the guests that are to become members to the running cluster. */
-  private void addMembers(NodeConfig config, Members members, List<Invitation.Guest> guests) {
-    List<MemberAddress> added =
-        guests.stream()
-            .filter(guest -> guest.role().equals(NodeRole.MEMBER_NAME))
-            .filter(guest -> !members.names(Members.State.MEMBER).contains(guest.node()))
-            .map(guest -> new MemberAddress(guest.node(), guest.addresses()))
-            .toList();
-    if (added.isEmpty()) {
-      return;
-    }
-    try (LiveConnection local = new SocketConnection(config.socket())) {
-      List<String> names = added.stream().map(MemberAddress::node).toList();
-      revokeFormerExecutors(new HostKeys(config), names, local.state());
-      new Admin(local, Caller.local())
-          .apply(
-              MemberChanges.add(added),
-              ChangeOptions.DEFAULT,
-              new ChangeListener(output::progress, output.console::warn));
-    }
-  }
-
-  /**
-   * Ensures that the key of a former executor cannot authenticate a member of the same name. An
-   * executor that may be running resources keeps its key, because the leader refuses to add it.
-   */
-  private static void revokeFormerExecutors(HostKeys keys, List<String> names, Reply.State state) {
-    Predicate<EnrolledKey> named = key -> !key.isMember() && names.contains(key.node());
-    if (keys.list().stream().anyMatch(named)) {
-      List<String> active =
-          Cibs.observe(state.cib()).nodes.stream()
-              .filter(node -> node.online() || node.unclean())
-              .map(node -> node.name)
-              .toList();
-      keys.update(list -> list.revoke(named.and(key -> !active.contains(key.node()))));
-    }
-  }
-
   /**
    * Prints a join command for each host, and waits until all hosts have joined. In JSON format, the
    * result is printed before the wait begins.
    */
   private void invite(
-      NodeConfig config, Members members, List<Invitation.Guest> guests, long validityMs) {
-    HostKeys keys = new HostKeys(config);
+      Admission admission, List<Invitation.Guest> guests, List<String> joined, long validityMs) {
+    NodeConfig config = admission.config();
+    HostKeys keys = admission.keys();
     Set<String> names = new TreeSet<>(keys.list().entries().keySet());
-    names.addAll(members.names());
+    names.addAll(admission.members().names());
     guests.forEach(guest -> names.add(guest.node()));
-    HostPort address = listen == null ? new HostPort(host(config), PORT) : HostPort.parse(listen);
-    try (Invitation invitation =
-        new Invitation(
-            address.resolve(), config.port(), (guest, key) -> enroll(keys, guest, key))) {
+    HostPort address =
+        listen == null ? new HostPort(host(config), Invitation.PORT) : HostPort.parse(listen);
+    try (Invitation invitation = listen(address, admission)) {
       // Port 0 means any free port, so print the port that was bound.
       HostPort bound = new HostPort(address.host(), invitation.port());
-      ObjectNode json = Invitation.JSON.createObjectNode().put("cluster", config.cluster());
+      List<Issued> issued = new ArrayList<>();
       for (Invitation.Guest guest : guests) {
         JoinCode code =
             invitation.invite(
                 guest,
                 Map.of(
-                    Invitation.NODE_YAML, Bytes.utf8(nodeYaml(config, members, guest)),
+                    Invitation.NODE_YAML, Bytes.utf8(admission.nodeYaml(guest)),
                     Invitation.CLUSTER_ID, Bytes.utf8(keys.own().cluster()),
                     Invitation.NODES, Bytes.utf8(String.join("\n", names))));
         String join = "rulemaker cluster join " + bound + " " + code + (now ? " --now" : "");
-        json.withArray("invitations").addObject().put("node", guest.node()).put("command", join);
+        issued.add(new Issued(guest.node(), bound.toString(), code.toString(), join));
         output.progress("On " + guest.node() + ":  " + join);
       }
       output.progress(
           "Each code can be used once and is valid for "
               + time
               + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
-      output.show(json);
+      output.show(new Result(true, config.cluster(), issued, joined));
       await(invitation, guests, validityMs);
     } catch (IOException | GeneralSecurityException e) {
       throw UNAVAILABLE.exception(e);
@@ -294,25 +250,15 @@ public final class InviteCommand implements Callable<Integer> {
         : HostPort.parse(config.addresses().get(0)).host();
   }
 
-  private static KeyList enroll(HostKeys keys, Invitation.Guest guest, byte[] publicKey) {
-    PublicNodeKey key =
-        PublicNodeKey.of(keys.own().cluster(), guest.node(), publicKey)
-            .orElseThrow(() -> INVALID_INPUT.exception("its key is not a P-256 public key"));
-    return keys.enroll(key, guest.role().equals(NodeRole.EXECUTOR_NAME));
-  }
-
-  /** Returns the node.yaml from which a host derives its own. */
-  private String nodeYaml(NodeConfig config, Members members, Invitation.Guest guest)
-      throws IOException {
-    String yaml = Files.readString(cluster.file());
-    boolean isNew =
-        !members.names(Members.State.MEMBER).contains(guest.node())
-            || !config.members().containsKey(guest.node());
-    if (isNew && guest.role().equals(NodeRole.MEMBER_NAME)) {
-      Map<String, List<String>> others = new HashMap<>(config.members());
-      others.remove(guest.node()); // The joining host is not a member yet.
-      yaml = MembersFile.updated(yaml, others, false);
+  private static Invitation listen(HostPort address, Admission admission) {
+    try {
+      return new Invitation(
+          address.resolve(),
+          admission.config().port(),
+          (guest, key) ->
+              admission.keys().enroll(admission.keyOf(guest.node(), key), !guest.isMember()));
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(e, "%s, or use --listen.", e.getMessage());
     }
-    return yaml;
   }
 }

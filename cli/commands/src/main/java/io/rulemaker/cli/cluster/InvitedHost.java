@@ -5,11 +5,11 @@ import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -17,6 +17,8 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
@@ -30,6 +32,12 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
   private static final int RESPONSE_TIMEOUT_MS = 10_000;
   private static final int LIMIT_BYTES = 4 << 20;
+  private static final long CLOCK_SKEW_WARNING_MS = 5_000;
+
+  /** Provides the join code for the host that presents a certificate. */
+  interface CodeSource {
+    JoinCode codeFor(X509Certificate shown) throws GeneralSecurityException;
+  }
 
   /**
    * Sends a join code and this host's public key to the host that issued the code.
@@ -40,23 +48,40 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
    *     rejects the code
    */
   static InvitedHost ask(String host, JoinCode code, PublicKey key) {
-    InetSocketAddress where = AddressArgumentParser.parse(host).resolve();
-    try (SSLSocket socket =
-        (SSLSocket)
-            PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {
-      socket.connect(where, CONNECT_TIMEOUT_MS);
-      socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
-      socket.getOutputStream().write(request(code, key));
-      socket.getOutputStream().flush();
-      byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
-      Invitation.Welcome welcome = parse(answer);
-      if (welcome.guest() == null) {
-        throw DENIED.exception("'%s' rejected the request: %s", host, welcome.refused());
+    try {
+      InvitedHost invited = exchange(AddressArgumentParser.parse(host), shown -> code, key);
+      if (invited.welcome.guest() == null) {
+        throw DENIED.exception("'%s' rejected the request: %s", host, invited.welcome.refused());
       }
-      return new InvitedHost(welcome, socket.getLocalAddress());
+      return invited;
     } catch (IOException e) {
       throw INVALID_INPUT.exception(e, "'%s' %s", host, describe(e));
     }
+  }
+
+  /** Sends a join request, and returns the response even if it is a rejection. */
+  static InvitedHost exchange(HostPort host, CodeSource codes, PublicKey key) throws IOException {
+    SSLContext context = PeerTls.context(chain -> codeFor(chain[0], codes));
+    try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
+      socket.connect(host.resolve(), CONNECT_TIMEOUT_MS);
+      socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
+      JoinCode code = codeFor(PeerTls.handshake(socket)[0], codes);
+      socket.getOutputStream().write(request(code, key));
+      socket.getOutputStream().flush();
+      byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
+      return new InvitedHost(parse(answer), socket.getLocalAddress());
+    } catch (CertificateException e) {
+      throw new SSLException(e);
+    }
+  }
+
+  /** Returns a warning if the clocks differ so much that the logs are hard to correlate. */
+  Optional<String> clockWarning() {
+    long skewMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
+    return skewMs > CLOCK_SKEW_WARNING_MS
+        ? Optional.of(
+            "The clocks of the two hosts differ by " + skewMs / 1_000 + " s: run NTP on both.")
+        : Optional.empty();
   }
 
   static byte[] request(JoinCode code, PublicKey key) {
@@ -95,11 +120,14 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   }
 
   /** Accepts only the certificate that the join code identifies. */
-  private static void check(X509Certificate shown, JoinCode code) throws CertificateException {
+  private static JoinCode codeFor(X509Certificate shown, CodeSource codes)
+      throws CertificateException {
     try {
+      JoinCode code = codes.codeFor(shown);
       if (!code.isFrom(shown)) {
         throw new CertificateException("the certificate does not match the join code");
       }
+      return code;
     } catch (GeneralSecurityException e) {
       throw new CertificateException(e.getMessage(), e);
     }

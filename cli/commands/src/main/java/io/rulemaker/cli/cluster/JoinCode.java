@@ -31,6 +31,10 @@ record JoinCode(byte[] certificate, byte[] secret) {
   static JoinCode make(X509Certificate shown) throws GeneralSecurityException {
     byte[] secret = new byte[HALF_BYTES];
     RANDOM.nextBytes(secret);
+    return of(shown, secret);
+  }
+
+  static JoinCode of(X509Certificate shown, byte[] secret) throws GeneralSecurityException {
     return new JoinCode(digest(shown), secret);
   }
 

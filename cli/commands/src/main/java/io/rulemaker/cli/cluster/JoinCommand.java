@@ -2,21 +2,13 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
-import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.node.config.Bus;
-import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
 import io.rulemaker.transport.Certificates;
-import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.KeyList;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,11 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.KeyPair;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,17 +30,11 @@ import picocli.CommandLine.ParentCommand;
     name = "join",
     description = {
       "Join this host to an existing cluster, with the address and code that 'rulemaker cluster"
-          + " invite' prints on a member.",
+          + " invite' prints on a member. Repeating the command changes nothing.",
       "A node whose key was lost, has expired or was revoked gets a new key in the same way, and keeps"
           + " its settings and data. Delete its key file first."
     })
 public final class JoinCommand implements Callable<Integer> {
-  /**
-   * The clock skew above which a warning is printed, because the hosts' logs become hard to
-   * correlate.
-   */
-  private static final long CLOCK_SKEW_WARNING_MS = 5_000;
-
   @Mixin private Output output;
   @ParentCommand private ClusterCommand cluster;
 
@@ -90,6 +73,9 @@ public final class JoinCommand implements Callable<Integer> {
               + " another node.")
   private boolean force;
 
+  /** The JSON form of the result. */
+  record Result(boolean changed, String cluster, String node, String role, String startCommand) {}
+
   @Override
   public Integer call() throws CommandFailure {
     output.rejectXml();
@@ -98,14 +84,32 @@ public final class JoinCommand implements Callable<Integer> {
       addresses.forEach(AddressArgumentParser::parse);
     }
     NodeConfig existing = Files.exists(cluster.file()) ? cluster.config() : null;
-    if (existing != null && Files.exists(existing.key())) {
-      throw ClusterFiles.exists(cluster.file());
-    }
-    KeyList known = existing == null ? KeyList.EMPTY : new HostKeys(existing).list();
     if (now) {
       HostProgram.requireService(cluster);
     }
     JoinCode parsed = JoinCode.parse(code == null ? firstLine() : code);
+    boolean hasKey = existing != null && Files.exists(existing.key());
+    if (hasKey) {
+      requireJoinedWith(parsed, existing);
+    } else {
+      join(parsed, existing);
+    }
+    finish(!hasKey);
+    return ExitCodes.OK;
+  }
+
+  private static void requireJoinedWith(JoinCode parsed, NodeConfig existing) {
+    if (!JoinReceipt.of(existing).isFor(parsed)) {
+      throw ALREADY_EXISTS.exception(
+          "This host is already '%s' of cluster '%s'. To give it a new key, stop its service and"
+              + " delete '%s'. To join another cluster, run 'rulemaker cluster destroy' first.",
+          existing.node(), existing.cluster(), existing.key());
+    }
+    ExistingNode.requireAccepted(existing);
+  }
+
+  private void join(JoinCode parsed, NodeConfig existing) throws CommandFailure {
+    KeyList known = existing == null ? KeyList.EMPTY : new HostKeys(existing).list();
     Invitation.Welcome preview = InvitedHost.ask(host, parsed, null).welcome();
     if (existing != null) {
       if (!existing.node().equals(preview.guest().node())
@@ -120,19 +124,17 @@ public final class JoinCommand implements Callable<Integer> {
     }
     KeyPair pair = Certificates.newKeyPair();
     InvitedHost invited = InvitedHost.ask(host, parsed, pair.getPublic());
-    Invitation.Guest guest = invited.welcome().guest();
-    KeyList enrolled = keyList(invited.welcome());
-    warnIfClocksDiffer(invited.welcome());
-    if (addresses != null && (existing != null || guest.role().equals(NodeRole.MEMBER_NAME))) {
+    invited.clockWarning().ifPresent(output.console::error);
+    if (addresses != null && (existing != null || invited.welcome().guest().isMember())) {
       output.console.error("Ignoring --address: it applies only to a new executor.");
     }
+    JoiningHost joining = new JoiningHost(cluster, invited, pair);
     if (existing == null) {
-      create(invited, pair, enrolled);
+      joining.create(addresses, null);
     } else {
-      new HostKeys(existing).create(pair, enrolled);
+      joining.replaceKey(existing);
     }
-    finish(guest.role());
-    return ExitCodes.OK;
+    JoinReceipt.of(cluster.config()).write(parsed);
   }
 
   /** Fails if the code is evidently meant for another host. */
@@ -158,22 +160,6 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  private KeyList keyList(Invitation.Welcome welcome) {
-    try {
-      return KeyList.parse(welcome.text(KeyFiles.LIST));
-    } catch (UnsupportedFormatException | IllegalArgumentException e) {
-      throw INVALID_INPUT.exception(e, "'%s' sent an invalid key list: %s", host, e.getMessage());
-    }
-  }
-
-  private void warnIfClocksDiffer(Invitation.Welcome welcome) {
-    long skewMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
-    if (skewMs > CLOCK_SKEW_WARNING_MS) {
-      output.console.error(
-          "The clocks of the two hosts differ by " + skewMs / 1_000 + " s: run NTP on both.");
-    }
-  }
-
   private static String firstLine() {
     try {
       String line =
@@ -185,67 +171,21 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  /** Writes this host's key, and its node.yaml as a copy of the inviting host's. */
-  private void create(InvitedHost invited, KeyPair pair, KeyList enrolled) throws CommandFailure {
-    String theirs = invited.welcome().text(Invitation.NODE_YAML);
-    NodeConfig other = NodeConfigReader.parse(cluster.file(), theirs);
-    String yaml =
-        theirs
-            .replaceAll("(?m)^(role|address):.*\\R?", "")
-            .replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement(identity(invited, other)));
-    // The properties of a Kafka client may include passwords.
-    ClusterFiles.write(cluster.file(), yaml, other.bus() instanceof Bus.Kafka);
-    try {
-      new HostKeys(cluster.config()).create(pair, enrolled);
-    } catch (CommandFailure | AdminException e) {
-      cluster.undo();
-      throw e;
-    }
-  }
-
-  /** Returns the lines of node.yaml that differ from those of the inviting host. */
-  private String identity(InvitedHost invited, NodeConfig other) {
-    Invitation.Guest guest = invited.welcome().guest();
-    String name = "node: " + guest.node();
-    if (guest.role().equals(NodeRole.MEMBER_NAME)) {
-      // A host added to a running cluster is not yet listed in node.yaml, so it needs an address.
-      return other.members().containsKey(guest.node())
-          ? name
-          : name + "\naddress: " + ClusterFiles.addresses(guest.addresses());
-    }
-    int port = invited.welcome().port();
-    List<String> detected =
-        port == 0
-            ? List.of()
-            : List.of(new HostPort(invited.address().getHostAddress(), port).toString());
-    return "%s\nrole: %s\naddress: %s"
-        .formatted(
-            name, guest.role(), ClusterFiles.addresses(addresses == null ? detected : addresses));
-  }
-
-  private void finish(String role) throws CommandFailure {
+  private void finish(boolean joined) throws CommandFailure {
     NodeConfig config = cluster.config();
     warnIfNotLocal(config.addresses(), "correct node.yaml on all members");
     warnIfNotLocal(config.http().listen(), "correct http.listen in " + cluster.file());
-    String title = (config.role().isExecutor() ? "executor " : "") + config.node();
-    output.progress("This host is " + title + " of cluster " + config.cluster() + ".");
+    boolean executor = config.role().isExecutor();
+    String title =
+        (executor ? "executor " : "") + config.node() + " of cluster " + config.cluster();
+    output.progress((joined ? "This host is " : "This host has already joined as ") + title + ".");
     String start = cluster.startCommand();
-    if (now) {
-      HostProgram.startService(output);
-    } else {
+    boolean started = now && HostProgram.startService(output);
+    if (joined && !now) {
       output.progress("Start it: " + start);
     }
-    output.show(
-        new TreeMap<>(
-            Map.of(
-                "cluster",
-                config.cluster(),
-                "node",
-                config.node(),
-                "role",
-                role,
-                "startCommand",
-                start)));
+    String role = executor ? NodeRole.EXECUTOR_NAME : NodeRole.MEMBER_NAME;
+    output.show(new Result(joined || started, config.cluster(), config.node(), role, start));
   }
 
   /**

@@ -85,8 +85,17 @@ public final class KeysCommand {
           String text)
       throws CommandFailure {
     PublicNodeKey key = Arguments.publicKey(text);
-    keys(output).enroll(key, executor);
-    output.show(Map.of("enrolled", key.node()), "Enrolled the key of " + key.node());
+    HostKeys keys = keys(output);
+    keys.requireMember();
+    boolean changed =
+        keys.currentList().stream()
+            .noneMatch(it -> it.isValid() && it.key().equals(key) && it.isMember() != executor);
+    if (changed) {
+      keys.enroll(key, executor);
+    }
+    output.show(
+        Map.of("changed", changed, "enrolled", key.node()),
+        changed ? "Enrolled the key of " + key.node() : "Nothing to change: the key is enrolled.");
   }
 
   @Command(
@@ -115,7 +124,7 @@ public final class KeysCommand {
           node);
     }
     keys.update(list -> list.revoke(each -> each.node().equals(node)));
-    output.show(Map.of("revoked", node), "Revoked the key of " + node);
+    output.show(Map.of("changed", entry.isValid(), "revoked", node), "Revoked the key of " + node);
   }
 
   @Command(

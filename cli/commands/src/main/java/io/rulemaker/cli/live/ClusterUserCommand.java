@@ -2,13 +2,16 @@ package io.rulemaker.cli.live;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rulemaker.admin.ConsoleChanges;
+import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.SecretInput;
 import io.rulemaker.node.https.User;
 import io.rulemaker.node.https.UserRole;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,10 +27,14 @@ public final class ClusterUserCommand extends ClusterChangeCommand {
   /** A user as shown in command output. */
   private record Entry(String name, String role) {}
 
+  /** The result of adding a user. It has a token only if one was generated. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Added(boolean changed, String name, String role, String token) {}
+
   @Command(
       name = "add",
       description =
-          "Add an HTTPS user and print the user's token. The token cannot be shown again.")
+          "Add an HTTPS user and print the user's token. The token cannot be shown again. A user that already has the role keeps its token.")
   static void add(
       @Mixin LiveSession session,
       @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,
@@ -40,7 +47,14 @@ public final class ClusterUserCommand extends ClusterChangeCommand {
                       + " and metrics, but not resource parameters. operator: can do everything"
                       + " that root can do on the node itself. sender: can only send input to the"
                       + " cluster through an integration.")
-          String role) {
+          String role,
+      @Option(
+              names = "--new-token-file",
+              paramLabel = "FILE",
+              description =
+                  "Read the token from this file instead of generating one; - means standard"
+                      + " input. It must be random, and have at least 32 characters.")
+          String tokenFile) {
     session.output.rejectXml();
     UserRole granted = UserRole.of(role).orElse(null);
     if (granted == null) {
@@ -51,14 +65,30 @@ public final class ClusterUserCommand extends ClusterChangeCommand {
       throw INVALID_ARGUMENT.exception(
           "Invalid user name '%s': expected letters, digits, '.', '_' or '-'.", name);
     }
-    String token = User.newToken();
+    boolean generated = tokenFile == null;
+    String token = generated ? User.newToken() : SecretInput.read("token", tokenFile);
     User user = User.make(name, granted, token);
     if (user.evadesAcls()) {
       throw INVALID_ARGUMENT.exception(
           "Invalid user name '%s': ACLs do not apply to it. Choose another name.", name);
     }
-    session.admin().apply(ConsoleChanges.addUser(name, user.account()), ChangeOptions.DEFAULT);
-    session.output.show(Map.of("name", name, "role", granted.text(), "token", token), token);
+    Change change =
+        generated
+            ? ConsoleChanges.addUser(name, user.account(), it -> it.role().equals(granted.text()))
+            : ConsoleChanges.addUser(name, user.account());
+    boolean changed = session.admin().apply(change, ChangeOptions.DEFAULT).changed();
+    Added result = new Added(changed, name, granted.text(), changed && generated ? token : null);
+    session.output.show(result, () -> print(result, session.output.console));
+  }
+
+  /** Prints nothing but a token to standard output, because scripts store that output. */
+  private static void print(Added result, Console console) {
+    if (result.token() != null) {
+      console.line(result.token());
+    } else if (!result.changed()) {
+      console.warn(
+          "Nothing to change: user '%s' exists, and keeps its token.".formatted(result.name()));
+    }
   }
 
   @Command(name = "list", description = "List the HTTPS users and their roles.")

@@ -54,12 +54,19 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
           members);
     }
     try {
-      return WitnessAddress.parse(host).lookUp(CONNECT_TIMEOUT_MS);
-    } catch (IllegalArgumentException e) {
-      throw INVALID_ARGUMENT.exception(e);
+      return address(host).lookUp(CONNECT_TIMEOUT_MS);
     } catch (IOException e) {
       throw INVALID_INPUT.exception(
           e, "Cannot reach the witness at '%s': %s", host, WitnessAddress.obstacle(e));
+    }
+  }
+
+  /** Parses the address of a witness. */
+  public static WitnessAddress address(String text) {
+    try {
+      return WitnessAddress.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw INVALID_ARGUMENT.exception(e);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.rulemaker.common.IoErrors;
 import io.rulemaker.transport.Certificates;
 import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import io.rulemaker.transport.witness.BallotFiles;
 import io.rulemaker.transport.witness.EnrolledClusters;
 import io.rulemaker.transport.witness.WitnessAddress;
@@ -70,9 +71,17 @@ public final class WitnessCommand {
           String key) {
     output.rejectXml();
     try {
-      Path file = EnrolledClusters.enroll(enrolled.directory, Arguments.publicKey(key));
+      PublicNodeKey member = Arguments.publicKey(key);
+      boolean changed = !EnrolledClusters.isEnrolled(enrolled.directory, member);
+      if (changed) {
+        EnrolledClusters.enroll(enrolled.directory, member);
+      }
+      Path file = EnrolledClusters.fileOf(enrolled.directory, member);
       output.show(
-          Map.of("file", file.toString()), "Enrolled the cluster. To revert this, delete " + file);
+          Map.of("changed", changed, "file", file.toString()),
+          changed
+              ? "Enrolled the cluster. To revert this, delete " + file
+              : "Nothing to change: the cluster is enrolled in " + file);
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot write to '%s': %s", enrolled.directory, e);
     }

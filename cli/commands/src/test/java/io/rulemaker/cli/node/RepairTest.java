@@ -203,7 +203,7 @@ class RepairTest {
     s1.start();
     s2.start();
 
-    String remedy = "Run 'rulemaker cluster invite s2' on another member";
+    String remedy = "Run 'rulemaker cluster invite s2 --new-key' on another member";
     String status = awaitAdvice(s2, "the key of this node is outdated or revoked. " + remedy);
     assertFalse(status.contains("cluster recover"), status);
     awaitAdvice(s1, "the key of 's2' is outdated, revoked or not enrolled. " + remedy);

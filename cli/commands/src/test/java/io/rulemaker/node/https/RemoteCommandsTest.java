@@ -77,7 +77,7 @@ class RemoteCommandsTest extends HttpsTest {
     String token = output.strip();
     assertEquals(200, statusOf("ann", token));
     assertFalse(cluster.text().contains(token), "the token is not stored");
-    assertEquals(ExitCodes.EXISTS, user("add", "ann"));
+    assertEquals(ExitCodes.EXISTS, user("add", "ann", "--role", "operator"));
     assertEquals(ExitCodes.USAGE, user("add", "eve", "--role", "admin"));
     assertEquals(ExitCodes.USAGE, user("add", "a b"));
     assertEquals(ExitCodes.OK, user("list"));
@@ -88,6 +88,19 @@ class RemoteCommandsTest extends HttpsTest {
     assertEquals(ExitCodes.OK, user("remove", "ann"), errors);
     assertEquals(401, statusOf("ann", token));
     assertEquals(ExitCodes.NO_SUCH_THING, user("remove", "ann"));
+  }
+
+  @Test
+  void userLogsInWithTokenFromFile() throws Exception {
+    console.get().writeTo(cluster.cib.child("configuration"));
+    console = () -> ConsoleSettings.of(cluster.cib.child("configuration"));
+    String token = "a:b/+= ".repeat(36) + "last";
+    Path file = directory.resolve("vault");
+    SecretFile.write(file, token + "\r\n");
+
+    assertEquals(ExitCodes.OK, user("add", "ann", "--new-token-file=" + file), errors);
+
+    assertEquals(200, statusOf("ann", token));
   }
 
   private int user(String... args) throws Exception {

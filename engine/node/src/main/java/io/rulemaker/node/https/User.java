@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A user of the HTTPS server. Only a hash of the token is stored. A token has 256 random bits, so
+ * A user of the HTTPS server. Only a hash of the token is stored. A token is long and random, so
  * its hash needs neither a salt nor iterations.
  *
  * @param hash the SHA-256 hash of the token, in hexadecimal
@@ -30,7 +30,7 @@ public record User(String name, UserRole role, String hash) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** Creates a user, given a token from {@link #newToken}. */
+  /** Creates a user, given a token such as one from {@link #newToken}. */
   public static User make(String name, UserRole role, String token) {
     return new User(name, role, HexFormat.of().formatHex(digest(token)));
   }
