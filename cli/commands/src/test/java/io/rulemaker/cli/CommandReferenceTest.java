@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 class CommandReferenceTest {
   private static final Path REFERENCE = Path.of("../../docs/reference/command-reference.md");
-  private static final int MAX_COMMANDS = 107;
+  private static final int MAX_COMMANDS = 108;
 
   /** The headings of the options that many commands share, by the mixin that declares them. */
   private static final Map<String, String> SHARED =

@@ -47,6 +47,7 @@ import picocli.CommandLine.Option;
       InitCommand.class,
       InviteCommand.class,
       JoinCommand.class,
+      SetupCommand.class,
       LinksCommand.class,
       WatchdogCommand.class,
       AdoptCommand.class,
@@ -63,6 +64,7 @@ import picocli.CommandLine.Option;
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2",
       "                      rulemaker cluster invite --now",
       "  on each other host: run the join command that 'invite' prints",
+      "For automation, run 'rulemaker cluster setup' on all hosts instead."
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {
