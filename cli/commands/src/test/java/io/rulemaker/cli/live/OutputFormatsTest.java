@@ -89,7 +89,7 @@ class OutputFormatsTest extends LiveConnectionTest {
       })
   void rejectsUnsupportedFormatBeforeChangingAnything(String command) {
     refused(64, command.split(" "));
-    assertEquals("", output);
+    assertTrue(output.matches(command.endsWith("--json") ? "(?s)\\{\\s+\"error\".*" : ""), output);
     assertEquals(List.of(), cluster.receivedCommands);
   }
 }
