@@ -43,14 +43,10 @@ public final class Adoption {
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
   /**
-   * The name prefix of the cluster properties in which the original values of others are saved
-   * during the handover.
+   * The name prefix of the cluster properties in which the original values of {@link
+   * #FREEZE_PROPERTIES} are saved during the handover.
    */
   private static final String SAVED_PREFIX = "before-adoption-";
-
-  /** Pacemaker's defaults, because its tools cannot store an empty value. */
-  private static final Map<String, String> DEFAULTS =
-      Map.of("stonith-enabled", "true", "no-quorum-policy", "stop");
 
   private Adoption() {}
 
@@ -74,43 +70,13 @@ public final class Adoption {
 
   private static void unfreeze(ConfigurationEdit edit) {
     Map<String, String> options = options(edit.result());
-    restorations(options).forEach(edit::property);
-  }
-
-  /**
-   * Returns the changes, in order, that restore the saved cluster properties. A null value removes
-   * a property.
-   */
-  public static Map<String, String> restorations(Map<String, String> properties) {
-    Map<String, String> changes = new LinkedHashMap<>();
-    properties.forEach(
-        (saved, former) -> {
-          if (saved.startsWith(SAVED_PREFIX)) {
-            changes.put(saved.substring(SAVED_PREFIX.length()), former.isEmpty() ? null : former);
-            changes.put(saved, null);
-          }
-        });
-    return changes;
-  }
-
-  /**
-   * Returns the changes, in order, that let Pacemaker's hosts leave one at a time while sbd runs.
-   * Otherwise the last ones would be reset when they lose quorum. Fencing is disabled first,
-   * because they could then fence without quorum.
-   */
-  public static Map<String, String> sbdSuspension(Map<String, String> properties) {
-    Map<String, String> changes = new LinkedHashMap<>();
-    if (Booleans.isTrue(properties.get("have-watchdog"))) {
-      for (var setting :
-          List.of(Map.entry("stonith-enabled", "false"), Map.entry("no-quorum-policy", "ignore"))) {
-        String name = setting.getKey();
-        if (!properties.containsKey(SAVED_PREFIX + name)) {
-          changes.put(SAVED_PREFIX + name, properties.getOrDefault(name, DEFAULTS.get(name)));
-        }
-        changes.put(name, setting.getValue());
+    for (String name : FREEZE_PROPERTIES.keySet()) {
+      String former = options.get(SAVED_PREFIX + name);
+      if (former != null) {
+        edit.property(name, former.isEmpty() ? null : former);
+        edit.property(SAVED_PREFIX + name, null);
       }
     }
-    return changes;
   }
 
   private static Map<String, String> options(Element configuration) {

@@ -8,7 +8,6 @@ import io.rulemaker.admin.AdoptedTickets;
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibException;
@@ -29,7 +28,6 @@ import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
-import io.rulemaker.fencing.sbd.SbdDaemon;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
@@ -38,6 +36,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +81,6 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private static final List<Path> SBD_SETTINGS =
       List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
-
-  private static final Path OWN_SBD_PID_FILE = Path.of("/run/rulemaker-sbd.pid");
 
   /** The time in seconds allowed for the new cluster manager to probe the running resources. */
   private static final int TIMEOUT_SECONDS = 60;
@@ -308,9 +305,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void switchOver() throws CommandFailure, IOException {
     cluster.config();
-    setProperty(MAINTENANCE, "true");
-    Map<String, String> suspension = Adoption.sbdSuspension(Cibs.properties(running()));
-    suspension.forEach(this::setProperty);
+    maintenance("--update", "true");
     run("crm_resource", "--wait", "--timeout=60s");
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
     if (!Files.exists(saved)) {
@@ -320,13 +315,6 @@ public final class AdoptCommand implements Callable<Integer> {
     HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
     HostSettings.LOCAL.carryOver();
     run("sh", "-c", pacemakerCommand().formatted("disable --now"));
-    // systemd stops sbd along with Corosync, but does not wait until it has released the watchdog.
-    if (!suspension.isEmpty()
-        && !ConvergenceWaiter.poll(TIMEOUT_SECONDS, () -> SbdDaemon.find().isEmpty())) {
-      throw CONDITION_NOT_MET.exception(
-          "Pacemaker has stopped, but sbd is still running. Stop it, then run '%s'.",
-          rulemaker.formatted("enable --now"));
-    }
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
         "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt"
@@ -357,12 +345,6 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
-    if (Files.exists(OWN_SBD_PID_FILE)) {
-      // Fencing is disabled, so no member relies on the daemon, even if no quorum saw this one
-      // leave.
-      Files.deleteIfExists(cluster.config().runtimePath("sbd"));
-      run("systemctl", "stop", "rulemaker-sbd");
-    }
     run("sh", "-c", pacemakerCommand().formatted("enable --now"));
     Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
@@ -383,8 +365,11 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     moved.forEach(this::line);
     String former = Cibs.properties(left).getOrDefault("before-adoption-" + MAINTENANCE, "");
-    Adoption.restorations(Cibs.properties(running())).forEach(this::setProperty);
-    setProperty(MAINTENANCE, former.isEmpty() ? null : former);
+    if (former.isEmpty()) {
+      maintenance("--delete");
+    } else {
+      maintenance("--update", former);
+    }
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     completed("Pacemaker is in control again.");
   }
@@ -405,10 +390,11 @@ public final class AdoptCommand implements Callable<Integer> {
     }
   }
 
-  /** Sets a property of Pacemaker; a null value deletes it. */
-  private void setProperty(String name, String value) {
-    String change = value == null ? "--delete" : "--update=" + value;
-    run("crm_attribute", "--type", "crm_config", "--name", name, change);
+  private void maintenance(String... change) {
+    List<String> command =
+        new ArrayList<>(List.of("crm_attribute", "--type", "crm_config", "--name", MAINTENANCE));
+    command.addAll(List.of(change));
+    run(command.toArray(new String[0]));
   }
 
   private static void save(Path file, Element cib) throws CommandFailure {
