@@ -135,6 +135,11 @@ class UpgradeLabTest {
     for (String host : lab.plan().hostNames()) {
       String unit = members.contains(host) ? "rulemaker" : "rulemaker-witness";
       hosts.on(host, "rulemaker cluster upgrade --local; systemctl restart " + unit);
+      if (members.contains(host)) {
+        // A worker can outlive the old service, whose release then stays until the next start.
+        hosts.await(host, "! pgrep -f '^/usr/lib/rulemaker/runtime/'");
+        hosts.on(host, "/usr/lib/rulemaker/manage-releases prune");
+      }
       hosts.on(host, "test ! -e /usr/lib/rulemaker/runtime");
     }
     hosts.awaitOnline(members.size());
