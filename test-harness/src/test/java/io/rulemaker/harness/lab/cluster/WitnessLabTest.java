@@ -114,6 +114,11 @@ class WitnessLabTest {
       startResource(cluster);
       Lab lab = cluster.lab();
       List<String> hosts = lab.plan().hostNames();
+      for (String host : hosts) {
+        cluster.await(
+            "the witness is ready",
+            () -> lab.attempt(host, "rulemaker", "status").output().contains("has a vote"));
+      }
       List<String> active =
           hosts.indexOf(owners(cluster).get(0)) < 2 ? hosts.subList(0, 2) : hosts.subList(2, 4);
       List<String> other = hosts.stream().filter(host -> !active.contains(host)).toList();
