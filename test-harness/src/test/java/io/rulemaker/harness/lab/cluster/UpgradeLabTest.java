@@ -138,7 +138,7 @@ class UpgradeLabTest {
       if (members.contains(host)) {
         // A worker can outlive the old service, whose release then stays until the next start.
         hosts.await(host, "! pgrep -f '^/usr/lib/rulemaker/runtime/'");
-        hosts.on(host, "/usr/lib/rulemaker/manage-releases prune");
+        hosts.on(host, "test ! -e /usr/lib/rulemaker/runtime || systemctl restart rulemaker");
       }
       hosts.on(host, "test ! -e /usr/lib/rulemaker/runtime");
     }
