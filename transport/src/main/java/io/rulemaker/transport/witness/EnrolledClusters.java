@@ -123,11 +123,15 @@ public final class EnrolledClusters {
     }
   }
 
+  /** Returns the key that the operator has enrolled for a cluster; throws if there is none. */
+  PublicNodeKey enrollment(String cluster) throws IOException {
+    return PublicNodeKey.parse(Files.readString(enrollments.resolve(cluster)).strip())
+        .orElseThrow(() -> new IOException("the enrollment of " + cluster + " is corrupt"));
+  }
+
   private synchronized KeyList update(String cluster, UnaryOperator<KeyList> change)
       throws IOException {
-    PublicNodeKey first =
-        PublicNodeKey.parse(Files.readString(enrollments.resolve(cluster)).strip())
-            .orElseThrow(() -> new IOException("the enrollment of " + cluster + " is corrupt"));
+    PublicNodeKey first = enrollment(cluster);
     // A new enrollment starts a new list, because the members may have lost their keys.
     Path file = state.resolve(cluster + "-" + Long.toHexString(first.id()) + ".keys");
     KeyList before = lists.get(file);

@@ -13,6 +13,7 @@ import io.rulemaker.transport.PeerTls;
 import io.rulemaker.transport.SegmentLimit;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -119,7 +121,7 @@ public final class WitnessServer implements AutoCloseable {
     open.add(raw);
     try (slot;
         SSLSocket socket = PeerTls.serverSide(context, raw)) {
-      Session session = new Session(clusters.admit(PeerTls.handshake(socket)));
+      Session session = new Session(PeerTls.handshake(socket));
       slot.close();
       register(session.cluster(), raw);
       socket.setTcpNoDelay(true);
@@ -159,10 +161,25 @@ public final class WitnessServer implements AutoCloseable {
 
   /** The connection of a member, which ends when the member's key is revoked. */
   private final class Session {
+    private final PublicNodeKey enrollment;
     private EnrolledKey member;
 
-    Session(EnrolledKey member) {
-      this.member = member;
+    Session(X509Certificate[] chain) throws IOException, CertificateException {
+      PublicNodeKey claimed = PublicNodeKey.of(chain[0]).orElseThrow(CertificateException::new);
+      // Read first, so that an enrollment during the admission ends this session.
+      this.enrollment = clusters.enrollment(claimed.cluster());
+      this.member = clusters.admit(chain);
+    }
+
+    /**
+     * A new enrollment starts a new key list. A member sends its keys only once on each connection,
+     * so it must connect again, or the other members would stay locked out.
+     */
+    private void confirm() throws IOException {
+      member = clusters.confirm(member);
+      if (!enrollment.equals(clusters.enrollment(cluster()))) {
+        throw new IOException("cluster " + cluster() + " was enrolled again");
+      }
     }
 
     String cluster() {
@@ -173,7 +190,7 @@ public final class WitnessServer implements AutoCloseable {
       MessageLines lines = new MessageLines("witness", socket, this::onKeepalive);
       WitnessVoteRequest request;
       while ((request = lines.next(WitnessVoteRequest.class)) != null) {
-        member = clusters.confirm(member);
+        confirm();
         if (!request.node().equals(member.node())) {
           throw new IOException("'" + member.node() + "' requested the vote for another node");
         }
@@ -182,7 +199,7 @@ public final class WitnessServer implements AutoCloseable {
     }
 
     private void onKeepalive(MessageLines lines, String text) throws IOException {
-      member = clusters.confirm(member);
+      confirm();
       HostReleases own = release.releases();
       if (!text.startsWith(ReleaseSwitch.REQUEST)) {
         clusters.learn(member, text);

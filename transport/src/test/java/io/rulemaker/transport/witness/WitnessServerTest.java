@@ -16,6 +16,7 @@ import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.transport.Certificates;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
@@ -278,6 +279,35 @@ class WitnessServerTest {
 
       Files.delete(enrollment);
       assertFalse(isServed(client("stranger", "b")));
+    }
+  }
+
+  @Test
+  void servesAllMembersAgainAfterConnectedMemberIsEnrolled() throws Exception {
+    try (VoteClient a = new VoteClient("one", "a")) {
+      a.ask(64);
+    }
+    try (VoteClient b = new VoteClient("one", "b")) {
+      b.ask(128);
+
+      EnrolledClusters.enroll(
+          directory.resolve("enrolled"), keys.get("one").identity("b").key().publicKey());
+      b.ask(192);
+
+      assertTrue(isServed(client("one", "a")));
+    }
+  }
+
+  @Test
+  void endsConnectionOfKeyThatNewEnrollmentReplaces() throws Exception {
+    String cluster = keys.get("one").identity("a").key().publicKey().cluster();
+    try (SSLSocket open = connect(client("one", "a"))) {
+      assertTrue(isAnswered(open));
+
+      NodeKey replacement = NodeKey.create(cluster, "a", Certificates.newKeyPair());
+      EnrolledClusters.enroll(directory.resolve("enrolled"), replacement.publicKey());
+
+      assertFalse(isAnswered(open));
     }
   }
 
