@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -120,6 +121,9 @@ final class ServiceStates {
   private final Map<String, Set<Instance>> active = new LinkedHashMap<>();
 
   private Predicate<Run> required = run -> true;
+
+  /** The services that the cluster keeps running. */
+  private Set<String> managed = Set.of();
 
   private Stream<Run> all() {
     return runs.values().stream().flatMap(List::stream);
@@ -310,6 +314,29 @@ final class ServiceStates {
     }
   }
 
+  /** Records that the state of an unknown instance cannot be learned from the given time on. */
+  void unobservable(Instance instance, long atMs) {
+    Run run = lastRun(instance);
+    if (run != null && run.toMs != ONGOING && run.noticedMs == ONGOING) {
+      run.noticedMs = atMs;
+      if (run.neededMs == ONGOING) {
+        run.unobservedSince(atMs);
+      }
+    }
+  }
+
+  /** Makes each managed service that has never been seen running unknown, with an empty run. */
+  void unknownUnlessSeen(long atMs) {
+    for (String service : new TreeSet<>(managed)) {
+      if (!runs.containsKey(service)) {
+        Run run = begin(new Instance(service, service, ""), atMs);
+        run.toMs = atMs;
+        run.noticedMs = atMs;
+        run.unobservedSince(atMs);
+      }
+    }
+  }
+
   /** Dates a known outage before a start, in case the clock of the starting node is behind. */
   void downBefore(String service, long startMs) {
     down(service, startMs, run -> run.downSinceMs() != ONGOING);
@@ -344,6 +371,7 @@ final class ServiceStates {
    * @param enabled the same services, and the unmanaged ones
    */
   void require(long atMs, Set<String> managed, Set<String> enabled) {
+    this.managed = managed;
     required = run -> (run.failed ? enabled : managed).contains(run.instance.service());
     all()
         .filter(run -> run.toMs != ONGOING && !required.test(run))

@@ -189,6 +189,19 @@ final class ServiceTracker {
     }
   }
 
+  /**
+   * Records what remains unknown after a loss of nodes that leaves no quorum. Otherwise no
+   * interruption would belong to that loss, and its incident would report no downtime.
+   */
+  void lostWithoutQuorum(List<String> lost, long atMs) {
+    states
+        .activeOn(node -> executors.contains(node) || absences.containsKey(node))
+        .forEach(instance -> states.unobservable(instance, atMs));
+    if (lost.stream().anyMatch(unreported::contains)) {
+      states.unknownUnlessSeen(atMs);
+    }
+  }
+
   /** Records that a node is not connected. It was last heard from at {@code contactMs}. */
   void absent(String node, Cause cause, long contactMs, long atMs) {
     boolean hadRival = hasRival();

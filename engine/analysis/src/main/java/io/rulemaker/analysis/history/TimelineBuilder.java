@@ -302,6 +302,9 @@ public final class TimelineBuilder {
         atMs);
     change.histories().forEach(history -> services.restore(new NodeState(history), atMs));
     services.quorum(contactMs, change.quorate());
+    if (!change.quorate() && !change.lost().isEmpty()) {
+      services.lostWithoutQuorum(change.lost(), atMs);
+    }
     recordQuorum(atMs, change.quorate());
     services.detectOutages(atMs);
   }

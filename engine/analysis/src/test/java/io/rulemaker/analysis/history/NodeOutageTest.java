@@ -82,6 +82,18 @@ class NodeOutageTest extends TimelineScript {
   }
 
   @Test
+  void serviceOnExecutorStaysUnknownWhileTimePassesWithoutQuorum() {
+    joinExecutor("x1");
+    operation(1_000, "start", "web", "x1", 0, 10);
+    quorumLost(60_000, "s1", "s2");
+    advanceTo(98_000);
+
+    assertEquals(
+        "s1 was lost: ONGOING: web in an unknown state since 11:07:40.0Z (no quorum)",
+        incidents().get(0).account());
+  }
+
+  @Test
   void reportsNoOutageIfProbeFindsServiceOnLostNodeStillRunning() {
     webRunsOn("s1");
     loss(60_000, "s1");

@@ -40,6 +40,49 @@ class RecordingGapTest extends TimelineScript {
     assertEquals("s1 was lost: no downtime", incidents().get(0).account());
   }
 
+  /** A follower lags behind the leader, so it can miss the first start of a service. */
+  @Test
+  void serviceThatWasNeverSeenRunningIsUnknownWithoutQuorum() {
+    builder.runs(BEGIN_MS, Map.of());
+    newLeader(60_000, "have-quorum='0'", lostNode("s1"), lostNode("s3"));
+    quorumLost(60_000, "s1", "s3");
+    advanceTo(98_000);
+
+    assertEquals(
+        "s1 was lost: ONGOING: mail, web in an unknown state since 11:07:40.0Z (no quorum)",
+        incidents().get(0).account());
+  }
+
+  @Test
+  void serviceThatWasSeenNotToRunIsNoPartOfLossOfQuorum() {
+    configured(0, "");
+    webRunsOn("s2");
+    quorumLost(60_000, "s1", "s3");
+    advanceTo(98_000);
+
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void serviceOnExecutorIsUnknownUntilItIsFoundDownAfterLeaderWithoutQuorum() {
+    joinExecutor("x1");
+    operation(1_000, "start", "web", "x1", 0, 10);
+    builder.confirm(BEGIN_MS + 59_000);
+    newLeader(60_000, "have-quorum='0'", lostNode("s1"), lostNode("x1"));
+    quorumLost(60_000, "s1");
+    join(200_000, "s1");
+    join(200_000, "x1");
+    operation(201_000, "start", "web", "x1", 0, 500);
+
+    assertEquals(1, incidents().size(), incidents().toString());
+    assertEquals(
+        List.of(141_000L),
+        unknown().stream()
+            .filter(each -> each.service().equals("web"))
+            .map(each -> each.durationMs())
+            .toList());
+  }
+
   @Test
   void showsStartFromHistoryIfClockOfNewLeaderIsBehind() {
     operation(44_000, "probe", "web", "s2", 7, 10);
