@@ -67,5 +67,6 @@ done
 /lib/systemd/system/pacemaker.service
 /lib/systemd/system/sbd.service.d
 /lib/systemd/system/rulemaker.service.d
+/usr/lib/rulemaker-commands
 /usr/sbin/*
 /usr/libexec/pacemaker

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Controls the local node with pcs and crmsh, through the units of {@code rulemaker-commands}. */
@@ -25,6 +26,7 @@ class ClusterUnitsLabTest {
   private static final String HOST = "node1";
   private static final Path PACKAGING = Path.of("../cli/dist/src/main/packaging");
   private static final String UNITS = "/lib/systemd/system/";
+  private static final String GUARD = "/usr/lib/rulemaker-commands/shell-guard";
   private static final String STATE = "/run/resource-agents/Dummy-r.state";
 
   /** crmsh 4.4 reaches even the local node with ssh. No lab host may run the real sbd here. */
@@ -57,6 +59,9 @@ class ClusterUnitsLabTest {
     copy("commands/pacemaker.service", UNITS + "corosync.service");
     copy("commands/pacemaker.conf", UNITS + "rulemaker.service.d/pacemaker.conf");
     copy("commands/sbd.conf", UNITS + "sbd.service.d/rulemaker.conf");
+    run("mkdir -p /usr/lib/rulemaker-commands");
+    copy("commands/shell-guard", GUARD);
+    run("chmod 755 " + GUARD);
     copy("postinst-commands", "/root/postinst");
     run("sh /root/postinst configure");
     cluster.load(HOST, "primitive r ocf:heartbeat:Dummy\nproperty stonith-enabled=false\n");
@@ -125,6 +130,52 @@ class ClusterUnitsLabTest {
     boolean started = lab.attempt(HOST, "pcs", "cluster", "start").succeeded();
     run("mv /root/node.yaml /etc/rulemaker");
     assertFalse(started);
+  }
+
+  @Test
+  void restoreOfBackupFailsWithARemedyThatWorks() throws LabException {
+    run("pcs property set batch-limit=17");
+    cluster.await(
+        "the backup has the change",
+        () ->
+            exitsWithZero(
+                "pcs config backup | tee /root/backup | tar -xjO cib.xml | grep batch-l"));
+    run("pcs property set batch-limit=3; systemctl stop rulemaker");
+    awaitAll("inactive");
+
+    assertRefused("pcs config restore --local /root/backup", "rulemaker configure replace cib.xml");
+
+    start();
+    run("cd /root; tar -xjf backup cib.xml; rulemaker configure replace cib.xml");
+    assertEquals("17", run("rulemaker property get batch-limit").strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pcs --debug cluster kill, systemctl kill",
+    "pcs cluster uidgid add uid=nobody, socket-group",
+    "pcs config checkpoint, rulemaker configure history",
+    "crm -F corosync set totem.token 9000, loss-detection",
+    "pcs --request-timeout 5 cluster destroy, rulemaker cluster destroy"
+  })
+  void refusesCommandThatWouldHaveNoEffect(String command, String remedy) throws LabException {
+    assertRefused(command, remedy);
+    assertEquals("active", query("is-active rulemaker"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pcs config restore --help", "pcs config", "pcs cluster uidgid"})
+  void runsSimilarCommandThatWorks(String command) throws LabException {
+    assertTrue(exitsWithZero(command));
+  }
+
+  private static void assertRefused(String command, String remedy) throws LabException {
+    String output = run(command + " 2>&1 && echo succeeded || echo refused").strip();
+    assertTrue(output.endsWith("refused") && output.contains(remedy), output);
+  }
+
+  private static boolean exitsWithZero(String script) throws LabException {
+    return lab.attempt(HOST, "sh", "-c", script).succeeded();
   }
 
   private static void awaitAll(String state) throws LabException {
