@@ -19,7 +19,8 @@ public record ReleasePin(Path file) {
   public static final ReleasePin WITNESS =
       new ReleasePin(Path.of("/var/lib/rulemaker-witness/release"));
 
-  private static final Path RELEASES = Path.of("/usr/lib/rulemaker/releases");
+  /** The directory that has a subdirectory for each release. */
+  public static final Path RELEASES = Path.of("/usr/lib/rulemaker/releases");
 
   /** The launcher of the newest release. */
   public static final Path NEWEST_LAUNCHER = RELEASES.resolve("newest/rulemaker");

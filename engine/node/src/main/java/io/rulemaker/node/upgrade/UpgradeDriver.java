@@ -63,6 +63,10 @@ public final class UpgradeDriver {
   private final boolean restartable;
   private final Admin admin;
   private final ReleaseReporter reporter;
+  private final ReleasePruner pruner =
+      new ReleasePruner(
+          ReleasePin.RELEASES,
+          () -> HostCommand.run("/usr/lib/rulemaker/manage-releases", "prune"));
   private final Path carriedStatus;
   private volatile boolean mayBeReset = true;
   private long ticks;
@@ -112,7 +116,7 @@ public final class UpgradeDriver {
     } catch (IOException | CibException | AdminException e) {
       String failure = String.valueOf(e.getMessage());
       if (!failure.equals(lastFailure)) {
-        LOG.warn("Cannot keep or switch the release of this node yet; retrying: {}", failure);
+        LOG.warn("Cannot keep, switch or remove a release of this node yet; retrying: {}", failure);
       }
       lastFailure = failure;
     }
@@ -141,6 +145,9 @@ public final class UpgradeDriver {
       restartWhenSafe(releases.installed());
     } else if (upgrade != null && loop.leads()) {
       advance(upgrade);
+    }
+    if (restartable) {
+      pruner.tick(releases, upgrade != null);
     }
   }
 
