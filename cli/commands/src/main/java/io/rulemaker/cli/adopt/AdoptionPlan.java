@@ -80,8 +80,7 @@ public final class AdoptionPlan {
             .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
     if (runsBooth) {
       findings.note(
-          "the tickets of booth are not copied: it must grant them again before --finish, with the crm_ticket"
-              + " of the package rulemaker-commands (docs/how-to/adopt.md)");
+          "--switch creates /usr/local/sbin/crm_ticket, through which booth reaches Rulemaker");
     }
   }
 

@@ -19,6 +19,8 @@ import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.AdoptionReport;
+import io.rulemaker.cli.adopt.BoothRelay;
+import io.rulemaker.cli.adopt.BoothTickets;
 import io.rulemaker.cli.adopt.HostSettings;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
@@ -314,6 +316,7 @@ public final class AdoptCommand implements Callable<Integer> {
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
     HostSettings.LOCAL.carryOver();
+    BoothRelay.install(read(saved));
     run("sh", "-c", pacemakerCommand().formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
@@ -332,6 +335,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void finish() throws IOException {
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
+    new BoothTickets(() -> session.admin().state().cib(), this::run, this::line)
+        .copyFrom(read(saved), TIMEOUT_SECONDS);
     session.apply(
         Adoption.finish(read(saved), force, TIMEOUT_SECONDS), session.options().withForce(force));
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
@@ -345,6 +350,7 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
+    BoothRelay.remove();
     run("sh", "-c", pacemakerCommand().formatted("enable --now"));
     Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
@@ -357,6 +363,7 @@ public final class AdoptCommand implements Callable<Integer> {
     Element left = read(cluster.beside(HANDBACK_CIB_FILE));
     Adoption.attributes(left).forEach(this::restoreAttributes);
     AdoptedTickets.missing(left, running()).forEach(this::restoreTicket);
+    new BoothTickets(this::running, this::run, this::line).copyFrom(left, TIMEOUT_SECONDS);
     List<String> moved = Adoption.moved(left, this::running, TIMEOUT_SECONDS);
     if (!moved.isEmpty() && !force) {
       throw CONDITION_NOT_MET.exception(

@@ -293,7 +293,7 @@ class AdoptCommandTest {
     property("stonith-enabled", "false");
     resources = "<primitive id='r' class='systemd' type='booth@site'/>";
     assertEquals("haclient", adopted().socketGroup());
-    assertPrinted("tickets of booth are not copied");
+    assertPrinted("through which booth reaches Rulemaker");
   }
 
   @Test
