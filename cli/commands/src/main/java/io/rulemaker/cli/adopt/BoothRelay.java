@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.DurableFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -23,15 +24,18 @@ public final class BoothRelay {
   private static final Path DIRECTORY = Path.of("/usr/local/sbin");
   private static final Path FILE = DIRECTORY.resolve("crm_ticket");
 
+  /** A copy of the tool client, because the user of boothd may be unable to read Rulemaker. */
+  private static final Path CLIENT = Path.of("/usr/local/lib/rulemaker/crm_ticket");
+
+  private static final String CLIENT_RESOURCE = "/io/rulemaker/node/tools/tool-client";
+
   private static final String HEADER =
       "#!/bin/sh\n# Created by 'rulemaker cluster adopt', so that boothd reaches Rulemaker.\n";
 
   private static final String SCRIPT =
       HEADER
           + """
-          if [ -S /run/rulemaker/node.sock ] && command -v rulemaker > /dev/null; then
-            exec rulemaker tool crm_ticket "$@"
-          fi
+          [ ! -S /run/rulemaker/node.sock ] || exec /usr/local/lib/rulemaker/crm_ticket "$@"
           exec /usr/sbin/crm_ticket "$@"
           """;
 
@@ -59,14 +63,24 @@ public final class BoothRelay {
               + " %s first in Pacemaker's PATH, and restart Pacemaker on this host.",
           bypass.get(), DIRECTORY);
     }
+    makeExecutable(Files.createDirectories(Path.of("/usr/local/lib/rulemaker")));
+    try (InputStream client = BoothRelay.class.getResourceAsStream(CLIENT_RESOURCE)) {
+      DurableFile.write(CLIENT, client.readAllBytes(), DurableFile.Access.PUBLIC);
+    }
+    makeExecutable(CLIENT);
     DurableFile.write(FILE, SCRIPT.getBytes(ISO_8859_1), DurableFile.Access.PUBLIC);
-    Files.setPosixFilePermissions(FILE, PosixFilePermissions.fromString("rwxr-xr-x"));
+    makeExecutable(FILE);
+  }
+
+  private static void makeExecutable(Path path) throws IOException {
+    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   /** Removes the relay if it is installed. */
   public static void remove() throws IOException {
     if (isInstalled()) {
       Files.delete(FILE);
+      Files.deleteIfExists(CLIENT);
     }
   }
 

@@ -2,8 +2,11 @@ package io.rulemaker.cli.adopt;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.node.host.HostCommand;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,16 +52,28 @@ final class BoothSite {
 
   /** Returns the configuration file of each booth resource; empty if the cluster has none. */
   static List<Path> configurationFiles(Element cib) {
-    List<Path> files = new ArrayList<>();
-    for (AgentUse use : AgentUse.of(cib.child("configuration"))) {
-      String type = use.agent().type();
-      if (type.equals("booth-site")) {
-        files.add(fileOf(use.given().getOrDefault("config", "booth")));
-      } else if (type.startsWith("booth@")) {
-        files.add(fileOf(type.replaceAll("^booth@|\\.service$", "")));
-      }
-    }
-    return files;
+    return resources(cib).map(use -> fileOf(configurationName(use))).toList();
+  }
+
+  private static String configurationName(AgentUse use) {
+    String type = use.agent().type();
+    return type.equals("booth-site")
+        ? use.given().getOrDefault("config", "booth")
+        : type.replaceAll("^booth@|\\.service$", "");
+  }
+
+  /** Returns whether the status of a CIB shows an active booth resource. */
+  static boolean isActive(Element cib) {
+    Set<String> ids = resources(cib).map(AgentUse::resource).collect(Collectors.toSet());
+    return Cibs.observe(cib).resources.stream()
+        .flatMap(resource -> resource.primitives().stream())
+        .filter(primitive -> ids.contains(InstanceIds.stripInstanceNumber(primitive.id)))
+        .anyMatch(primitive -> !ActiveNodes.of(primitive).isEmpty());
+  }
+
+  private static Stream<AgentUse> resources(Element cib) {
+    return AgentUse.of(cib.child("configuration")).stream()
+        .filter(use -> use.agent().type().matches("booth(-site|@.*)"));
   }
 
   private static Path fileOf(String name) {

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.adopt;
 
 import io.rulemaker.admin.AdoptedTickets;
-import io.rulemaker.admin.Adoption;
+import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cli.adopt.BoothSite.Held;
@@ -35,16 +35,16 @@ public record BoothTickets(
       Set.of("id", "granted", "last-granted", "expires", "owner", "term");
 
   /**
-   * Copies the tickets once the new cluster manager has found all resources. That includes boothd,
-   * so its later revocations reach that manager.
+   * Copies the tickets once the new cluster manager has found boothd. Its host has then been
+   * switched, so its later revocations reach that manager.
    */
   public void copyFrom(Element former, int timeoutSeconds) {
     List<Element> states = AdoptedTickets.ofBooth(former);
     if (states.isEmpty()) {
       return;
     }
-    if (!Adoption.moved(former, current, timeoutSeconds).isEmpty()) {
-      messages.accept("The tickets of booth are not copied until all resources are found");
+    if (!ConvergenceWaiter.poll(timeoutSeconds, () -> BoothSite.isActive(current.get()))) {
+      messages.accept("The tickets of booth are not copied, because no booth resource is active");
       return;
     }
     for (Element state : states) {
