@@ -104,11 +104,6 @@ public final class AdoptionPlan {
       return;
     }
     SbdSettings sbd = SbdSettings.read(file);
-    if (isRunning) {
-      findings.block(
-          "sbd is running, and may reset a host whose Pacemaker stops: disable it first, as"
-              + " docs/how-to/adopt.md describes");
-    }
     if (!sbd.disks().isEmpty()) {
       findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
       if (options.isEnabled()) {
@@ -121,6 +116,11 @@ public final class AdoptionPlan {
       findings.block("an SBD fence device needs the sbd daemon: set SBD_DEVICE in its settings");
     } else {
       adoptWatchdog(sbd, options);
+      if (isRunning && !options.isEnabled() && former.quorum().containsKey("two_node")) {
+        findings.block(
+            "with two_node, diskless sbd resets a host when its peer is switched: run 'systemctl"
+                + " disable sbd', and restart Corosync on one host at a time");
+      }
     }
   }
 

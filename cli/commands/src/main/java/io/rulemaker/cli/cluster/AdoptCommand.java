@@ -36,7 +36,6 @@ import io.rulemaker.scheduler.config.LossDetection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -305,7 +304,12 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void switchOver() throws CommandFailure, IOException {
     cluster.config();
-    maintenance("--update", "true");
+    HostProgram.setPacemakerProperty(session.output, MAINTENANCE, "true");
+    SbdHandover handover = new SbdHandover(session.output);
+    boolean runsSbd = Booleans.isTrue(Cibs.properties(running()).get("have-watchdog"));
+    if (runsSbd) {
+      handover.prepareToLeave();
+    }
     run("crm_resource", "--wait", "--timeout=60s");
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
     if (!Files.exists(saved)) {
@@ -315,6 +319,9 @@ public final class AdoptCommand implements Callable<Integer> {
     HostSettings.LOCAL.differences().forEach(difference -> line("difference: " + difference));
     HostSettings.LOCAL.carryOver();
     run("sh", "-c", pacemakerCommand().formatted("disable --now"));
+    if (runsSbd) {
+      handover.awaitExit(rulemaker.formatted("enable --now"));
+    }
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
         "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt"
@@ -345,6 +352,7 @@ public final class AdoptCommand implements Callable<Integer> {
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
+    new SbdHandover(session.output).stopOwnDaemon(cluster.config());
     run("sh", "-c", pacemakerCommand().formatted("enable --now"));
     Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
@@ -365,10 +373,11 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     moved.forEach(this::line);
     String former = Cibs.properties(left).getOrDefault("before-adoption-" + MAINTENANCE, "");
+    new SbdHandover(session.output).revert(Cibs.properties(running()));
     if (former.isEmpty()) {
-      maintenance("--delete");
+      HostProgram.deletePacemakerProperty(session.output, MAINTENANCE);
     } else {
-      maintenance("--update", former);
+      HostProgram.setPacemakerProperty(session.output, MAINTENANCE, former);
     }
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     completed("Pacemaker is in control again.");
@@ -388,13 +397,6 @@ public final class AdoptCommand implements Callable<Integer> {
     if (Booleans.isTrue(state.get("granted"))) {
       run("crm_ticket", ticket, "--grant", "--force");
     }
-  }
-
-  private void maintenance(String... change) {
-    List<String> command =
-        new ArrayList<>(List.of("crm_attribute", "--type", "crm_config", "--name", MAINTENANCE));
-    command.addAll(List.of(change));
-    run(command.toArray(new String[0]));
   }
 
   private static void save(Path file, Element cib) throws CommandFailure {

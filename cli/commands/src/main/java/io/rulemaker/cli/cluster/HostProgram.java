@@ -5,6 +5,8 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.cli.console.Output;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -50,6 +52,25 @@ final class HostProgram {
       return systemctl.inheritIO().start().onExit().join().exitValue() == 0;
     } catch (IOException e) {
       throw UNAVAILABLE.exception(e, "Cannot run 'systemctl': %s", e.getMessage());
+    }
+  }
+
+  static void setPacemakerProperty(Output output, String name, String value) {
+    run(output, "crm_attribute", "--type", "crm_config", "--name", name, "--update", value);
+  }
+
+  static void deletePacemakerProperty(Output output, String name) {
+    run(output, "crm_attribute", "--type", "crm_config", "--name", name, "--delete");
+  }
+
+  /** Runs a program without a shell, and returns its output, whatever its exit code is. */
+  static String outputOf(String... arguments) {
+    ProcessBuilder builder =
+        new ProcessBuilder(arguments).redirectError(ProcessBuilder.Redirect.INHERIT);
+    try (InputStream output = builder.start().getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(e, "Cannot run '%s': %s", arguments[0], e.getMessage());
     }
   }
 

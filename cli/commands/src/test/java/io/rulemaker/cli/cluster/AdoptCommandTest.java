@@ -312,8 +312,8 @@ class AdoptCommandTest {
     corosync(2, "", "two_node: 1");
     property("have-watchdog", "true");
     sbd = "SBD_DEVICE=/dev/sdz\n";
-    assertRefused("sbd is running");
-    assertNull(adopted("--force").watchdog());
+    property("stonith-enabled", "false");
+    assertNull(adopted().watchdog());
   }
 
   @Test
@@ -424,5 +424,12 @@ class AdoptCommandTest {
     assertRefused("--witness HOST");
 
     assertEquals(exitCode, adopt("--check", "--witness=127.0.0.1"), output::toString);
+  }
+
+  @Test
+  void rejectsDisklessSbdThatWouldResetThePeer() throws Exception {
+    corosync(2, "", "two_node: 1");
+    property("have-watchdog", "true");
+    assertRefused("resets a host when its peer is switched");
   }
 }
