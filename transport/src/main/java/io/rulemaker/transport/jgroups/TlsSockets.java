@@ -187,6 +187,14 @@ final class TlsSockets extends DefaultSocketFactory {
         .orElse("");
   }
 
+  /** Returns the name that a client claims with the protocols that it offers. */
+  static Optional<String> clientName(List<String> offered) {
+    return offered.stream()
+        .filter(protocol -> protocol.startsWith(OUTDATED))
+        .map(protocol -> protocol.substring(OUTDATED.length()))
+        .findFirst();
+  }
+
   private boolean namesRemovedKey(List<String> ids) {
     return identity.list().stream()
         .anyMatch(it -> it.state() == EnrolledKey.State.REMOVED && ids.contains(id(it.key())));

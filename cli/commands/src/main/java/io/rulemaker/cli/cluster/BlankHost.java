@@ -4,14 +4,17 @@ import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.jgroups.RunningMembers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -28,10 +31,14 @@ import java.util.stream.Collectors;
 /**
  * Runs {@code cluster setup} on a host that is in no cluster. It asks all listed hosts to admit it.
  * The founder also listens, and creates the cluster if the {@link RollCall} proves that there is
- * none. Silence proves nothing, because this host may have been wiped.
+ * none. Silence proves nothing, because this host may have been wiped. The roll call covers only
+ * the listed hosts, so each host first listens for the members of a cluster that includes it.
  */
 final class BlankHost {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+  /** How long a host that is already on the member list waits for a member to enroll it. */
+  private static final Duration KNOWN_HOST_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String IF_WIPED =
       "If '%1$s' was a member before, the secret cannot enroll it again: run 'rulemaker cluster"
@@ -58,6 +65,11 @@ final class BlankHost {
     requireUsableAddresses();
     requireWritable();
     requireBlank();
+    Optional<String> caller = callingMember();
+    if (caller.isPresent()) {
+      joinClusterOf(caller.get());
+      return false;
+    }
     output.progress("Waiting for the other hosts to run this command.");
     output.progress(IF_WIPED.formatted(plan.node()));
     boolean founder = plan.node().equals(plan.founder());
@@ -75,6 +87,39 @@ final class BlankHost {
       }
       throw timeout(server);
     }
+  }
+
+  private Optional<String> callingMember() {
+    try {
+      return RunningMembers.awaitCaller(
+          config.addresses().stream().map(address -> HostPort.parse(address).resolve()).toList());
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(
+          e, "Cannot listen on %s: %s.", String.join(" and ", config.addresses()), e.getMessage());
+    }
+  }
+
+  /**
+   * Handles a host that a running cluster counts as a member. It may never have been enrolled. If
+   * the caller is not listed, it must not even ask, because that could complete a roll call.
+   */
+  private void joinClusterOf(String caller) throws CommandFailure {
+    long endNanos = System.nanoTime() + KNOWN_HOST_TIMEOUT.toNanos();
+    while (plan.others().contains(caller)
+        && !plan.isOverdue()
+        && System.nanoTime() - endNanos < 0) {
+      for (String other : plan.others()) {
+        requireBlank();
+        if (joinThrough(other)) {
+          return;
+        }
+      }
+      Uninterruptibles.sleepUninterruptibly(RETRY_INTERVAL);
+    }
+    throw ALREADY_EXISTS.exception(
+        "The cluster already exists: its member '%s' is running, and tries to connect to this host."
+            + " Nothing was changed. %s",
+        caller, IF_WIPED.formatted(plan.node()));
   }
 
   private void requireUsableAddresses() {

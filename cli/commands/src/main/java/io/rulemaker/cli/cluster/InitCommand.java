@@ -7,11 +7,14 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
+import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.transport.jgroups.RunningMembers;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -73,7 +76,8 @@ public final class InitCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Create the cluster even if this host cannot use its addresses yet.")
+      description =
+          "Create the cluster even if this host cannot use its addresses yet, or a listed member is already running.")
   private boolean force;
 
   @Mixin private BrokerOptions brokers;
@@ -161,9 +165,27 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
+  /** A reinstalled host that repeats its first command must not create a second cluster. */
+  private static void requireNoRunningMember(NodeConfig config) {
+    List<InetSocketAddress> others =
+        config.members().entrySet().stream()
+            .filter(member -> !member.getKey().equals(config.node()))
+            .flatMap(member -> member.getValue().stream())
+            .map(address -> HostPort.parse(address).resolve())
+            .toList();
+    Optional<String> running = RunningMembers.answeringAt(others);
+    if (running.isPresent()) {
+      throw ALREADY_EXISTS.exception(
+          "'%1$s' is already a running member of a cluster. To join that cluster, run 'rulemaker"
+              + " cluster invite %2$s --new-key' there. Use --force to create another cluster.",
+          running.get(), config.node());
+    }
+  }
+
   private void create(NewCluster settings, MemberList listed) throws CommandFailure {
     if (!force && settings.config().bus() instanceof Bus.JGroups) {
       requireUsableAddresses(settings);
+      requireNoRunningMember(settings.config());
     }
     Map<String, String> properties = new LinkedHashMap<>();
     if (witness != null) {

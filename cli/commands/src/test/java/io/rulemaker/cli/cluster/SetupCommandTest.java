@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code cluster setup} without services. CloudInitLabTest runs it with them. */
 @Timeout(120)
 class SetupCommandTest {
-  private static final String THREE = "demo s1=127.0.0.1 s2=127.0.0.2 s3=127.0.0.3";
-  private static final String BRIEFLY = " --timeout=4s";
+  private static final String THREE = "demo s1=127.8.0.1 s2=127.8.0.2 s3=127.8.0.3";
+  private static final String BRIEFLY = " --timeout=7s";
   private static final List<String> NAMES = List.of("s1", "s2", "s3");
 
   @TempDir Path directory;
@@ -109,7 +109,7 @@ class SetupCommandTest {
     assertEquals(List.of(true, false, false), created);
 
     for (String name : NAMES) {
-      assertFalse(setup(name, "demo s3=127.0.0.3:7800 s2=127.0.0.2 s1=127.0.0.1 --json").changed());
+      assertFalse(setup(name, "demo s3=127.8.0.3:7800 s2=127.8.0.2 s1=127.8.0.1 --json").changed());
     }
     assertOneCluster();
   }
@@ -169,7 +169,7 @@ class SetupCommandTest {
     host("s3").wipe();
     KeyList before = host("s1").keys().readList();
 
-    List<Run> runs = setupAll("s1 s3", THREE + " s4=127.0.0.4" + BRIEFLY);
+    List<Run> runs = setupAll("s1 s3", THREE + " s4=127.8.0.4" + BRIEFLY);
 
     runs.get(0).fails(ExitCodes.TIMEOUT, "waiting for s4 to join");
     runs.get(1).awaitOutput("s1: 's3' has joined before");
@@ -219,13 +219,13 @@ class SetupCommandTest {
   @Tag("system")
   @ParameterizedTest
   @CsvSource({
-    "demo s1=127.0.0.1 s2=127.0.0.2, f",
-    "shop s1=127.0.0.1 s2=127.0.0.2, 0",
-    "demo s1=127.0.0.1 s2=127.0.0.2 s3=127.0.0.3, 0"
+    "demo s1=127.8.0.1 s2=127.8.0.2, f",
+    "shop s1=127.8.0.1 s2=127.8.0.2, 0",
+    "demo s1=127.8.0.1 s2=127.8.0.2 s3=127.8.0.3, 0"
   })
   void hostsThatDisagreeCreateNothing(String arguments, String digit) throws IOException {
     SecretFile.write(secret, "0".repeat(32));
-    Run first = setup("s1", "demo s1=127.0.0.1 s2=127.0.0.2" + BRIEFLY);
+    Run first = setup("s1", "demo s1=127.8.0.1 s2=127.8.0.2" + BRIEFLY);
     secret = directory.resolve("other");
     SecretFile.write(secret, digit.repeat(32));
 
@@ -252,7 +252,7 @@ class SetupCommandTest {
 
   @Test
   void joinsClusterThatInitCreatedOnAnotherHostThanTheFirst() throws IOException {
-    String two = "demo s1=127.0.0.1 s2=127.0.0.2";
+    String two = "demo s1=127.8.0.1 s2=127.8.0.2";
     host("s2").cluster("init " + two + " --node=s2 --data=" + host("s2").data()).succeeds();
     String id = host("s2").key().cluster();
 
@@ -269,15 +269,15 @@ class SetupCommandTest {
 
     setup("s2", THREE.replace("demo", "shop")).fails(ExitCodes.EXISTS, "'demo', not 'shop'");
     setup("s2", THREE.replace("0.3", "0.9")).fails(ExitCodes.EXISTS, "cluster links");
-    Run shorter = setup("s2", THREE.replace("s3=127.0.0.3", "")).succeeds();
+    Run shorter = setup("s2", THREE.replace("s3=127.8.0.3", "")).succeeds();
     assertTrue(shorter.err().toString().contains("'s3' is not listed"), shorter::toString);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "demo s1=127.0.0.1, at least two members",
-    "demo s2=127.0.0.2 s3=127.0.0.3, 's1'' is not one of the members'",
-    "demo s1=203.0.113.1 s2=127.0.0.2, is not an address of this host"
+    "demo s1=127.8.0.1, at least two members",
+    "demo s2=127.8.0.2 s3=127.8.0.3, 's1'' is not one of the members'",
+    "demo s1=203.0.113.1 s2=127.8.0.2, is not an address of this host"
   })
   void rejectsUnusableMemberList(String arguments, String message) {
     setup("s1", arguments).fails(ExitCodes.USAGE, message);
