@@ -55,7 +55,12 @@ record ElementDeleter(Element configuration, ConfigurationTree tree) {
     tree.node(name).detach();
     configuration
         .getOrCreateChild("constraints")
-        .removeChildren(each -> each.is("rsc_location") && name.equals(each.get("node")));
+        .removeChildren(
+            each ->
+                each.is("rsc_location")
+                    && name.equals(each.get("node"))
+                    // Without this constraint, its resources could run on any node.
+                    && !"exclusive".equalsIgnoreCase(each.get("resource-discovery")));
     configuration.childrenOf("fencing-topology", "fencing-level").stream()
         .filter(level -> name.equals(level.get("target")))
         .forEach(Element::detach);

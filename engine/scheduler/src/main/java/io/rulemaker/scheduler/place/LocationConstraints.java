@@ -116,6 +116,19 @@ final class LocationConstraints {
   private void addNode(
       Element constraint, Resource resource, String role, String score, String nodeName) {
     Node node = cluster.nodes.named(nodeName);
+    if (node == null
+        && cluster.options().isRulemakerCluster()
+        && probes(constraint) == ProbeMode.EXCLUSIVE) {
+      // An executor has no node entry until it first joins.
+      cluster.warn(
+          Code.UNKNOWN_REFERENCE,
+          constraint,
+          "unknown node '%s'; '%s' is restricted to it, and to the nodes of its other exclusive constraints"
+              .formatted(nodeName, resource.id),
+          "let the node join, or correct or remove the constraint");
+      add(constraint, resource, Map.of(), role);
+      return;
+    }
     if (node == null) {
       cluster.warn(
           Code.UNKNOWN_REFERENCE,
