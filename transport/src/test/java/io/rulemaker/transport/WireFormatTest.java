@@ -16,6 +16,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.StopOrder;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Hold;
@@ -252,7 +253,14 @@ class WireFormatTest {
         new MemberMessage.RegisterExecutor(
             129, "box1#1", true, 7, List.of(), List.of("web"), HOLDS),
         new MemberMessage.RegisterExecutorResponse(
-            129, "box1#1", 4, "stop", /* storageFencing= */ false, /* probed= */ true),
+            129,
+            "box1#1",
+            4,
+            "stop",
+            /* storageFencing= */ false,
+            /* probed= */ true,
+            new MemberMessage.LeaderlessStops(
+                new StopOrder(List.of(new StopOrder.Step("db", true))), List.of("web"))),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
         new MemberMessage.ForwardResponse(5, new Reply.Done("web3 is confirmed down")),
         new MemberMessage.Report(

@@ -160,7 +160,7 @@ public record Dependencies(
   /**
    * Excludes the orderings that the scheduler derives for probes, migrations and anti-colocations.
    */
-  private static boolean isBetweenResources(Ordering ordering) {
+  static boolean isBetweenResources(Ordering ordering) {
     Resource first = ordering.firstResource();
     Resource then = ordering.thenResource();
     Task task = ordering.thenTask();

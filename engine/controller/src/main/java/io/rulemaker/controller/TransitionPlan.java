@@ -38,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  * no reference to the scheduler's working set, so it can be computed in another process. All
  * components must be plain data that can be converted to JSON and back.
  *
+ * @param stopOrder the order in which executors stop resources; empty if there is no executor
  * @param summary the lines of the transition summary
  * @param properties the configured cluster properties, by name
+ * @param stoppedWithoutQuorum the ids of the primitives that stop although the policy is to freeze,
+ *     and of those that depend on them
  * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
  * @param timeDependent whether custom policies depend on time or events
  * @param placementDependent whether the capacity, a forced stop or custom policies make the
@@ -61,11 +64,13 @@ import org.jspecify.annotations.Nullable;
 public record TransitionPlan(
     TransitionGraph graph,
     Dependencies dependencies,
+    StopOrder stopOrder,
     List<String> summary,
     Map<String, String> properties,
     boolean fencingEnabled,
     boolean unfencingInUse,
     QuorumPolicy noQuorumPolicy,
+    Set<String> stoppedWithoutQuorum,
     long recheckAt,
     boolean timeDependent,
     boolean placementDependent,
@@ -125,14 +130,17 @@ public record TransitionPlan(
           key(node.name), name -> ObservedNode.of(cluster.nodes.named(name), cluster));
     }
     TimeDependence dependence = TimeDependence.of(cluster.policies);
+    Dependencies dependencies = Dependencies.of(cluster);
     return new TransitionPlan(
         decision.graph(),
-        Dependencies.of(cluster),
+        dependencies,
+        cluster.nodes.stream().anyMatch(Node::isExecutor) ? StopOrder.of(cluster) : StopOrder.NONE,
         decision.summary().lines(),
         cluster.options().texts,
         cluster.options().fencingEnabled,
         cluster.unfencingInUse(),
         cluster.noQuorumPolicy(),
+        stoppedWithoutQuorum(cluster, dependencies),
         RecurringDates.recheckAt(cluster),
         dependence.exists(),
         cluster.options().placementStrategy != Options.Placement.DEFAULT
@@ -157,6 +165,22 @@ public record TransitionPlan(
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
         PolicyReport.of(cluster));
+  }
+
+  private static Set<String> stoppedWithoutQuorum(Cluster cluster, Dependencies dependencies) {
+    Set<String> ids = new HashSet<>();
+    for (Primitive primitive : cluster.primitives()) {
+      if (cluster.noQuorumPolicy(primitive) != cluster.noQuorumPolicy()) {
+        ids.add(InstanceIds.stripInstanceNumber(primitive.id));
+      }
+    }
+    if (!ids.isEmpty()) {
+      Set<String> unprotected = Set.copyOf(ids);
+      dependencies.prerequisites().keySet().stream()
+          .filter(id -> unprotected.stream().anyMatch(other -> dependencies.dependsOn(id, other)))
+          .forEach(ids::add);
+    }
+    return ids;
   }
 
   private static Map<String, Set<String>> activeInstances(Cluster cluster) {

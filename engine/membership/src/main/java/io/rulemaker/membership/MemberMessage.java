@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter.Settings;
+import io.rulemaker.controller.StopOrder;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.status.NodeState;
@@ -576,6 +577,7 @@ public sealed interface MemberMessage extends Message {
    * @param noQuorumPolicy the no-quorum-policy that the executor applies if it loses the leader
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    * @param probed whether the executor has been probed for every resource that may run on it
+   * @param stops how the executor stops resources without a leader; null if that is unchanged
    */
   record RegisterExecutorResponse(
       long term,
@@ -583,10 +585,28 @@ public sealed interface MemberMessage extends Message {
       long acknowledged,
       @Nullable String noQuorumPolicy,
       @Nullable Boolean storageFencing,
-      boolean probed)
+      boolean probed,
+      @Nullable LeaderlessStops stops)
       implements MemberMessage {
     public RegisterExecutorResponse {
       Require.name(instance, "instance");
+    }
+
+    public RegisterExecutorResponse withStops(@Nullable LeaderlessStops other) {
+      return new RegisterExecutorResponse(
+          term, instance, acknowledged, noQuorumPolicy, storageFencing, probed, other);
+    }
+  }
+
+  /**
+   * How an executor stops its resources without a leader.
+   *
+   * @param unprotected the primitives that stop even if the no-quorum-policy is to freeze, sorted
+   */
+  record LeaderlessStops(StopOrder order, List<String> unprotected) {
+    public LeaderlessStops {
+      Require.present(order, "order");
+      unprotected = Require.copyOrEmpty(unprotected, "unprotected");
     }
   }
 

@@ -154,7 +154,13 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("ignore");
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM, "x#0", 0, null, /* storageFencing= */ false, /* probed= */ true));
+            LoneExecutor.TERM,
+            "x#0",
+            0,
+            null,
+            /* storageFencing= */ false,
+            /* probed= */ true,
+            null));
     x.isolate();
     x.requestShutdown();
     assertFalse(x.left.clean(), x.left.reason());
@@ -232,7 +238,8 @@ class ExecutorAloneTest {
             0,
             "ignore",
             /* storageFencing= */ false,
-            /* probed= */ false));
+            /* probed= */ false,
+            null));
     Command command = new Command.SubmitEvent(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()

@@ -56,7 +56,13 @@ final class LoneExecutor {
     acceptLeader(TERM);
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            TERM, INSTANCE, 0, noQuorumPolicy, /* storageFencing= */ false, /* probed= */ false));
+            TERM,
+            INSTANCE,
+            0,
+            noQuorumPolicy,
+            /* storageFencing= */ false,
+            /* probed= */ false,
+            null));
   }
 
   /** Delivers a view and heartbeats from the leader in the given term. */
@@ -96,7 +102,7 @@ final class LoneExecutor {
   LoneExecutor probed() {
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            TERM, INSTANCE, 0, null, /* storageFencing= */ false, /* probed= */ true));
+            TERM, INSTANCE, 0, null, /* storageFencing= */ false, /* probed= */ true, null));
     return this;
   }
 

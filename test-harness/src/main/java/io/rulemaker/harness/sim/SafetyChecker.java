@@ -264,8 +264,19 @@ class SafetyChecker implements Watcher {
    */
   private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
     boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
-    return (policy(leader).equals("freeze") || (policy(leader).equals("demote") && demotable))
+    return (freezes(leader, request) || (policy(leader).equals("demote") && demotable))
         && activeAtDecision.getOrDefault(leader.node(), Set.of()).contains(primitive(request));
+  }
+
+  /** On Kafka, that is the default for devices, and for resources that wait for fencing. */
+  private boolean freezes(SimulatedService leader, OperationRequest request) {
+    MemberDocument stored = leader.machine().disk().durable();
+    return policy(leader).equals("freeze")
+        || (stored != null
+            && CibQueries.property(stored.cib(), "no-quorum-policy") == null
+            && "kafka".equals(CibQueries.property(stored.cib(), "cluster-transport"))
+            && !"false".equals(CibQueries.property(stored.cib(), "stonith-enabled"))
+            && !RunQueries.requires(leader, request, "quorum", "unfencing"));
   }
 
   private static String primitive(OperationRequest request) {

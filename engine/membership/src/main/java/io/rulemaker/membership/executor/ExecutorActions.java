@@ -1,10 +1,12 @@
 package io.rulemaker.membership.executor;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.Holdings;
+import io.rulemaker.controller.StopOrder;
 import io.rulemaker.controller.port.HeldResource;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.port.OperationRequest;
@@ -15,12 +17,13 @@ import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the actions of an executor, and stops or demotes its {@link Holdings} without a leader,
@@ -41,13 +44,29 @@ final class ExecutorActions {
   /** The pending actions, by key. */
   private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
 
-  /** The held resources on which the current shutdown has been attempted. */
-  private final Set<String> attempted = new HashSet<>();
+  /** The held resources whose stop has been attempted since the leader was lost. */
+  private final Set<String> stopped = new HashSet<>();
 
-  /** The operation that this executor runs on its own initiative; null while a leader decides. */
-  private @Nullable Task shutdown;
+  /** The held resources whose demotion has been attempted since the leader was lost. */
+  private final Set<String> demoted = new HashSet<>();
 
+  /** The primitives that this executor stops on its own initiative. */
+  private Set<String> stopsSome = Set.of();
+
+  private boolean stopsAll;
+
+  /** Whether this executor demotes all instances on its own initiative. */
+  private boolean demotesAll;
+
+  private StopOrder order = StopOrder.NONE;
   private long localActionCount;
+
+  /** An operation that is due for a held resource. */
+  private record Due(HeldResource held, Task task) {
+    String resource() {
+      return held.origin().resource();
+    }
+  }
 
   ExecutorActions(String node, String instance, Disk disk, Outbox out) {
     this.node = node;
@@ -87,53 +106,81 @@ final class ExecutorActions {
     return pending.values().stream().map(each -> each.request().resource()).distinct().toList();
   }
 
+  void setStopOrder(StopOrder configured) {
+    order = configured;
+  }
+
   /** Ends automatic stopping and demoting, because a leader is in control again. */
   void resumeControl() {
-    shutdown = null;
+    stopsSome = Set.of();
+    stopsAll = false;
+    demotesAll = false;
+    stopped.clear();
+    demoted.clear();
   }
 
   /**
-   * Stops or demotes the held resources, one at a time in reverse start order. Also applies to
-   * resources that become active later, until {@link #resumeControl} is called.
+   * Stops or demotes all held resources, one at a time. Also applies to resources that become
+   * active later, until {@link #resumeControl} is called.
    */
   void shutDown(Task task) {
-    if (shutdown != Task.STOP && shutdown != task) { // A demotion replaces no stop.
-      shutdown = task;
-      attempted.clear();
-    }
+    stopsAll |= task == Task.STOP;
+    demotesAll |= task == Task.DEMOTE;
+    performNextLocally();
+  }
+
+  /** Like {@link #shutDown}, but stops only the instances of some primitives. */
+  void stop(List<String> primitives) {
+    stopsSome = Set.copyOf(primitives);
     performNextLocally();
   }
 
   void handleResult(OperationFinished done) {
     pending.remove(done.key().toString());
     holdings.finish(done);
-    attempted.removeIf(resource -> holdings.get(resource) == null);
+    stopped.removeIf(resource -> holdings.get(resource) == null);
+    demoted.removeIf(resource -> holdings.get(resource) == null);
     performNextLocally();
   }
 
   /**
-   * Begins the next local operation once no other one is changing a resource. The executor does not
-   * know the ordering constraints, so it assumes that each resource needs all earlier ones.
+   * Begins the next local operation once no other one is changing a resource. Operations without a
+   * configured ordering come first, in the reverse order of the starts.
    */
   private void performNextLocally() {
-    if (shutdown == null
+    if ((!stopsAll && !demotesAll && stopsSome.isEmpty())
         || pending.values().stream().anyMatch(each -> !each.request().is(Task.MONITOR))) {
       return;
     }
     List<HeldResource> held = new ArrayList<>(holdings.entries());
     Collections.reverse(held);
-    for (HeldResource each : held) {
-      OperationRequest origin = each.origin();
-      if ((shutdown == Task.STOP || isPromoted(each)) && attempted.add(origin.resource())) {
-        TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
-        OperationRequest request = origin.withTask(shutdown.toString());
-        if (each.hold().state() == Hold.State.RESERVED) {
-          request = request.withMeta(OperationRequest.AWAITS_MIGRATION, "true");
-        }
-        perform(new PerformOperation(key, disk.promised(), node, request));
-        return;
-      }
+    held.stream()
+        .flatMap(each -> dueFor(each).stream())
+        .min(Comparator.comparingInt(due -> order.position(due.resource(), due.task())))
+        .ifPresent(this::performLocally);
+  }
+
+  private Optional<Due> dueFor(HeldResource held) {
+    String resource = held.origin().resource();
+    boolean stopping = stopsAll || stopsSome.contains(InstanceIds.stripInstanceNumber(resource));
+    if (stopped.contains(resource)) {
+      return Optional.empty();
+    } else if ((demotesAll || (stopping && held.hold().state() == Hold.State.CONFIRMED))
+        && isPromoted(held)
+        && !demoted.contains(resource)) {
+      return Optional.of(new Due(held, Task.DEMOTE));
     }
+    return stopping ? Optional.of(new Due(held, Task.STOP)) : Optional.empty();
+  }
+
+  private void performLocally(Due due) {
+    (due.task() == Task.STOP ? stopped : demoted).add(due.resource());
+    TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
+    OperationRequest request = due.held().origin().withTask(due.task().toString());
+    if (due.held().hold().state() == Hold.State.RESERVED) {
+      request = request.withMeta(OperationRequest.AWAITS_MIGRATION, "true");
+    }
+    perform(new PerformOperation(key, disk.promised(), node, request));
   }
 
   /** A failed probe leaves the role of any resource unknown, but only some can be demoted. */

@@ -1,8 +1,8 @@
 package io.rulemaker.membership.executor;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
@@ -46,9 +46,6 @@ import org.jspecify.annotations.Nullable;
  * shutdown only if it is certain that no resource is running.
  */
 public final class ExecutorNode implements Participant {
-  /** The attribute of the stored document that records whether the cluster unfences nodes. */
-  private static final String STORAGE_FENCING = "storage-fencing";
-
   private static final String ISOLATION_TIMER = "alone";
 
   /** The ID of the requests that this node itself sends to the leader; never used by clients. */
@@ -86,6 +83,13 @@ public final class ExecutorNode implements Participant {
   private boolean probed;
 
   private String noQuorumPolicy = "stop";
+
+  /** The primitives that stop without a leader although the policy is to freeze. */
+  private List<String> unprotected = List.of();
+
+  /** What the disk should contain. */
+  private ExecutorRecord wanted;
+
   private long nowMs;
   private long wallOffsetMs;
   private boolean stopped;
@@ -116,22 +120,17 @@ public final class ExecutorNode implements Participant {
     this.timeoutMs = timeoutMs;
     this.lease = new Lease(out, new LossDetection(settings.lossDetectionMs()));
     long promised = document == null ? 0 : document.promised();
-    this.disk =
-        new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
+    this.wanted = ExecutorRecord.of(document);
+    this.disk = new Disk(out, new MemberDocument(promised, 0, wanted.toElement()));
     this.instance = settings.instance();
     this.reports = new Reports(settings.node(), instance);
     this.resources = new ExecutorActions(settings.node(), instance, disk, out);
+    resources.setStopOrder(wanted.stopOrder());
   }
 
   /** Returns whether an executor's stored document, which may be null, records storage fencing. */
   public static boolean usesStorageFencing(@Nullable MemberDocument document) {
-    return document != null
-        && document.cib() != null
-        && document.cib().get(STORAGE_FENCING) != null;
-  }
-
-  private static Element stored(boolean storageFencing) {
-    return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
+    return ExecutorRecord.of(document).storageFencing();
   }
 
   @Override
@@ -431,10 +430,7 @@ public final class ExecutorNode implements Participant {
     }
     probed |= response.probed();
     noQuorumPolicy = response.noQuorumPolicy() == null ? noQuorumPolicy : response.noQuorumPolicy();
-    if (response.storageFencing() != null
-        && response.storageFencing() != usesStorageFencing(disk.durable())) {
-      disk.store(0, stored(response.storageFencing()), problem -> {});
-    }
+    adoptSettings(response);
     reports.acknowledged(
         List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
 
@@ -448,6 +444,19 @@ public final class ExecutorNode implements Participant {
             new MemberMessage.ForwardRequest(
                 INTERNAL_REQUEST_ID, new Command.SubmitEvent(request)));
       }
+    }
+  }
+
+  private void adoptSettings(MemberMessage.RegisterExecutorResponse response) {
+    MemberMessage.LeaderlessStops stops = response.stops();
+    wanted =
+        new ExecutorRecord(
+            requireNonNullElse(response.storageFencing(), wanted.storageFencing()),
+            stops == null ? wanted.stopOrder() : stops.order());
+    unprotected = stops == null ? unprotected : stops.unprotected();
+    resources.setStopOrder(wanted.stopOrder());
+    if (!wanted.equals(ExecutorRecord.of(disk.durable()))) {
+      disk.store(0, wanted.toElement(), problem -> {});
     }
   }
 
@@ -500,7 +509,7 @@ public final class ExecutorNode implements Participant {
       case "suicide", "fence" ->
           leave(
               false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
-      default -> {} // With the policies ignore and freeze, resources keep running.
+      default -> resources.stop(unprotected); // With ignore and freeze, the others keep running.
     }
   }
 

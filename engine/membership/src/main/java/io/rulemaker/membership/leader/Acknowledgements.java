@@ -1,7 +1,11 @@
 package io.rulemaker.membership.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
+import io.rulemaker.membership.MemberMessage.LeaderlessStops;
 import io.rulemaker.membership.MemberMessage.RegisterExecutorResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
@@ -10,7 +14,9 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +54,7 @@ final class Acknowledgements {
   void observe(Effect effect) {
     if (effect instanceof Effect.Decided) {
       complete = false;
+      sendChangedStops();
     } else if (effect instanceof Effect.TransitionEnded ended) {
       complete = ended.outcome() == Outcome.COMPLETE;
       schedule();
@@ -78,10 +85,26 @@ final class Acknowledgements {
     for (String node : sent.keySet()) {
       RegisterExecutorResponse response =
           responseTo(node, sent.get(node).probed() || isProbed(node));
-      if (!response.equals(sent.put(node, response))) {
-        out.send(node, response);
+      RegisterExecutorResponse last = requireNonNull(sent.put(node, response));
+      if (!response.equals(last)) {
+        // The order can be long, and acknowledgements are frequent.
+        boolean known = Objects.equals(response.stops(), last.stops());
+        out.send(node, known ? response.withStops(null) : response);
       }
     }
+  }
+
+  /** The executors must know the order before a probe of the new transition finds a resource. */
+  private void sendChangedStops() {
+    sent.replaceAll(
+        (node, last) -> {
+          RegisterExecutorResponse next = last.withStops(stopsOf(node));
+          if (next.equals(last) || !term.followers().isIntroduced(node)) {
+            return last;
+          }
+          out.send(node, next);
+          return next;
+        });
   }
 
   private RegisterExecutorResponse responseTo(String node, boolean probed) {
@@ -92,7 +115,20 @@ final class Acknowledgements {
         publisher.lastProcessedReport(node, instance),
         noQuorumPolicyOf(node),
         control.usesStorageFencing(),
-        probed);
+        probed,
+        stopsOf(node));
+  }
+
+  private @Nullable LeaderlessStops stopsOf(String name) {
+    TransitionPlan plan = control.controller().decision();
+    if (plan == null) {
+      return null;
+    }
+    ObservedNode node = plan.node(name);
+    boolean maintenance = node != null && node.maintenance();
+    return new LeaderlessStops(
+        plan.stopOrder(),
+        maintenance ? List.of() : plan.stoppedWithoutQuorum().stream().sorted().toList());
   }
 
   /** Like a member, an executor in maintenance mode neither stops nor demotes a resource. */

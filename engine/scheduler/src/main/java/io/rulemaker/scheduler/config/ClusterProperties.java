@@ -60,6 +60,10 @@ public final class ClusterProperties {
     return new Options(texts, (problem, remedy) -> {});
   }
 
+  public BrokerOutagePolicy brokerOutagePolicy() {
+    return new BrokerOutagePolicy(texts);
+  }
+
   public boolean fencingEnabled() {
     return options().fencingEnabled;
   }

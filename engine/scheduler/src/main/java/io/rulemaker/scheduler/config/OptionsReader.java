@@ -60,7 +60,13 @@ public final class OptionsReader {
     boolean thirdNode =
         cluster.options().isRulemakerCluster()
             && IgnoredQuorum.hasThirdNode(cluster.cib, List.of(), texts.containsKey("witness"));
-    applyQuorumPolicy(cluster, policy, thirdNode);
+    boolean keeps =
+        new BrokerOutagePolicy(texts)
+            .keepsFencedResources(cluster.options().fencingEnabled, cluster.unfencingInUse());
+    applyQuorumPolicy(cluster, keeps ? "freeze" : policy, thirdNode);
+    if (keeps) {
+      cluster.freezeOnlyFencedResources();
+    }
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           Code.REQUIRES_FENCING,

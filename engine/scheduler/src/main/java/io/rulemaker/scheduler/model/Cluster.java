@@ -124,6 +124,7 @@ public final class Cluster {
   private final Set<Map.Entry<String, Node>> listedFailures = new HashSet<>();
   private Options options = Options.DEFAULT;
   private QuorumPolicy noQuorumPolicy = QuorumPolicy.STOP;
+  private boolean freezesOnlyFencedResources;
   private boolean fencingAvailable;
   private boolean unfencingInUse;
 
@@ -198,6 +199,21 @@ public final class Cluster {
 
   public void noQuorumPolicy(QuorumPolicy policy) {
     noQuorumPolicy = policy;
+    freezesOnlyFencedResources = false;
+  }
+
+  /** Returns the no-quorum policy of one resource. */
+  public QuorumPolicy noQuorumPolicy(Resource resource) {
+    boolean unprotected =
+        freezesOnlyFencedResources
+            && resource.primitives().stream()
+                .noneMatch(each -> each.config.needsFencing() || each.config.fenceDevice());
+    return unprotected ? QuorumPolicy.STOP : noQuorumPolicy;
+  }
+
+  /** Limits a freeze to the resources that no quorum starts without fencing this node. */
+  public void freezeOnlyFencedResources() {
+    freezesOnlyFencedResources = noQuorumPolicy == QuorumPolicy.FREEZE;
   }
 
   /** Returns whether a fence device is configured or a watchdog exists. */

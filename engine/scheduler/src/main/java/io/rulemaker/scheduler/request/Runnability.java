@@ -56,7 +56,7 @@ final class Runnability {
                 Phase.ACT,
                 new QuorumNeed(
                     cluster.quorate,
-                    cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT),
+                    cluster.noQuorumPolicy(resource).name().toLowerCase(Locale.ROOT),
                     resource.primitives().stream().allMatch(primitive -> primitive.seen.active()),
                     resource.nextRole().above(role),
                     role.above(Role.STARTED)),

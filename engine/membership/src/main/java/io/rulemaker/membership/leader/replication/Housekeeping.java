@@ -7,10 +7,12 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.BrokerOutagePolicy;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.LossDetection;
@@ -20,6 +22,7 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -32,7 +35,8 @@ public final class Housekeeping {
 
   /** The properties whose values the leader overwrites. */
   private static final List<String> OWNED =
-      List.of("dc-version", "cluster-infrastructure", "have-watchdog");
+      List.of(
+          "dc-version", "cluster-infrastructure", "have-watchdog", BrokerOutagePolicy.TRANSPORT);
 
   /** The properties that the leader adds if they are missing. */
   private static final List<String> DEFAULTED =
@@ -44,6 +48,7 @@ public final class Housekeeping {
   private static final String VERSION = "rulemaker-0.4";
 
   private final LocalNode self;
+  private final MemberView view;
   private final Quorum quorum;
   private final Disk disk;
   private final Term term;
@@ -51,6 +56,7 @@ public final class Housekeeping {
 
   Housekeeping(LeaderContext leader) {
     this.self = leader.member().self();
+    this.view = leader.member().view();
     this.quorum = leader.member().quorum();
     this.disk = leader.member().disk();
     this.term = leader.term();
@@ -76,7 +82,21 @@ public final class Housekeeping {
       // same after a leader change.
       property(configuration, LossDetection.PROPERTY, own.toString(), false);
     }
+    recordTransport(configuration);
     addExecutors(configuration);
+  }
+
+  /** The default of no-quorum-policy depends on the transport, and decisions read only the CIB. */
+  private void recordTransport(Element configuration) {
+    if (view.isBrokered()) {
+      property(configuration, BrokerOutagePolicy.TRANSPORT, BrokerOutagePolicy.KAFKA, true);
+    } else {
+      Optional.ofNullable(
+              configuration
+                  .getOrCreateChild("crm_config")
+                  .pair("cluster_property_set", BrokerOutagePolicy.TRANSPORT))
+          .ifPresent(Element::detach);
+    }
   }
 
   /**

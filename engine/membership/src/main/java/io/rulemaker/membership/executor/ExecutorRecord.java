@@ -1,0 +1,40 @@
+package io.rulemaker.membership.executor;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.StopOrder;
+import io.rulemaker.controller.port.MemberDocument;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an executor stores besides the term, because it needs it after a restart without a leader.
+ *
+ * @param storageFencing whether the cluster unfences nodes
+ */
+record ExecutorRecord(boolean storageFencing, StopOrder stopOrder) {
+  private static final String STORAGE_FENCING = "storage-fencing";
+  private static final String STOP = "stop";
+  private static final String DEMOTE = "demote";
+
+  /** Reads an executor's stored document, which is null before the first start. */
+  static ExecutorRecord of(@Nullable MemberDocument document) {
+    Element stored = document == null ? null : document.cib();
+    if (stored == null) {
+      return new ExecutorRecord(false, StopOrder.NONE);
+    }
+    StopOrder order =
+        new StopOrder(
+            stored.children().stream()
+                .filter(step -> step.is(STOP) || step.is(DEMOTE))
+                .map(step -> new StopOrder.Step(step.get("rsc", ""), step.is(DEMOTE)))
+                .toList());
+    return new ExecutorRecord(stored.has(STORAGE_FENCING), order);
+  }
+
+  Element toElement() {
+    Element stored = new Element("cib").set(STORAGE_FENCING, storageFencing ? "true" : null);
+    for (StopOrder.Step step : stopOrder.steps()) {
+      stored.add(new Element(step.demotes() ? DEMOTE : STOP).set("rsc", step.resource()));
+    }
+    return stored;
+  }
+}
