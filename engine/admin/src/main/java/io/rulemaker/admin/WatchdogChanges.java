@@ -22,6 +22,7 @@ import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.WatchdogStatus;
+import io.rulemaker.scheduler.config.BrokerOutagePolicy;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
@@ -64,7 +65,7 @@ public final class WatchdogChanges {
       Reply.State state = context.state();
       Map<String, WatchdogStatus> members = statuses(context);
       requireCompliance(state, members, timeoutMs, context.options().force());
-      risks(members).forEach(risk -> context.warn("warning: " + risk));
+      risks(state, members).forEach(risk -> context.warn("warning: " + risk));
       warnIfWitnessIsDisconnected(context, state);
       ClusterProperties before = properties(state);
       // Keep a minimum wait that the operator has configured.
@@ -154,7 +155,9 @@ public final class WatchdogChanges {
         .forEach(problems::add);
     String hint = problems.isEmpty() ? " Use --force to accept the risk." : "";
     if (!force) {
-      risks(members).stream().filter(risk -> !problems.contains(risk)).forEach(problems::add);
+      risks(state, members).stream()
+          .filter(risk -> !problems.contains(risk))
+          .forEach(problems::add);
     }
     if (!problems.isEmpty()) {
       throw CONDITION_NOT_MET.exception(
@@ -163,8 +166,11 @@ public final class WatchdogChanges {
     }
   }
 
-  private static List<String> risks(Map<String, WatchdogStatus> members) {
+  private static List<String> risks(Reply.State state, Map<String, WatchdogStatus> members) {
     List<String> risks = new ArrayList<>();
+    if (properties(state).brokerOutagePolicy().usesBrokers()) {
+      risks.add(BrokerOutagePolicy.WATCHDOG_RISK);
+    }
     members.forEach(
         (node, status) -> status.risks().forEach(risk -> risks.add(node + ": " + risk)));
     return risks;

@@ -113,6 +113,26 @@ class WatchdogGuardTest {
     assertTrue(admin.status().summary().text().contains("watchdog-unsafe: n2"));
   }
 
+  @Test
+  void refusesWatchdogsOnKafkaUnlessForced() {
+    cluster.watchdogRisks.clear();
+    ConfigurationEdit edit = new ConfigurationEdit(cluster.cib);
+    cluster.cib = Cibs.with(cluster.cib, edit.property("cluster-transport", "kafka").result());
+
+    for (Change change : List.of(WatchdogChanges.enable(5_000), set(PROPERTY, "10s"))) {
+      String message =
+          assertThrows(AdminException.class, () -> admin.apply(change, ChangeOptions.DEFAULT))
+              .getMessage();
+      assertTrue(message.contains("Kafka brokers would reset"), message);
+    }
+    assertFalse(admin.status().summary().text().contains("watchdog-unsafe"));
+
+    configure("true");
+
+    assertFalse(admin.status().summary().healthy());
+    assertTrue(admin.status().summary().text().contains("watchdog-unsafe"));
+  }
+
   private void configure(String fencing) {
     ConfigurationEdit edit =
         new ConfigurationEdit(cluster.cib)

@@ -8,14 +8,16 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.BrokerOutagePolicy;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rejects a change that enables watchdog fencing while a member reports that it is unsafe there,
- * for example on a virtual machine. It applies to every command that can set the properties.
+ * Rejects a change that enables watchdog fencing on Kafka, or while a member reports that it is
+ * unsafe there, for example on a virtual machine. It applies to every command that can set the
+ * properties.
  */
 public final class WatchdogGuard {
   private WatchdogGuard() {}
@@ -35,6 +37,9 @@ public final class WatchdogGuard {
       return;
     }
     List<String> risks = new ArrayList<>();
+    if (before.brokerOutagePolicy().usesBrokers()) {
+      risks.add(BrokerOutagePolicy.WATCHDOG_RISK);
+    }
     for (String node : members(state)) {
       if (state.members().contains(node)
           && connection.ask(new Command.GetWatchdog(node)) instanceof Reply.WatchdogStatus status) {

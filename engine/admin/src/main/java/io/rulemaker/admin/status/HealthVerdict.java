@@ -273,9 +273,10 @@ public final class HealthVerdict {
               ? disabled.next().file()
               : warning.node();
       // The warnings without a subject describe the configuration, such as disabled fencing.
+      boolean deliberate = subject == null && warning.kind() != SafetyWarning.Kind.WATCHDOG_UNSAFE;
       problems.add(
           new Problem(
-              subject == null ? WARNING : ERROR,
+              deliberate ? WARNING : ERROR,
               warning.kind().id(),
               warning.message(),
               Stream.ofNullable(subject).toList(),

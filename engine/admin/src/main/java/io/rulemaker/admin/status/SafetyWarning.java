@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.BrokerOutagePolicy;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.WatchdogOptions;
@@ -37,6 +38,14 @@ public record SafetyWarning(Kind kind, String node, String message) {
           "Fencing is disabled. A network failure can run a resource on two nodes and corrupt its"
               + " data. Configure fencing, then run 'rulemaker property set"
               + " stonith-enabled=true'.");
+
+  private static final SafetyWarning WATCHDOGS_ON_KAFKA =
+      new SafetyWarning(
+          Kind.WATCHDOG_UNSAFE,
+          null,
+          "Watchdog fencing is unsafe: "
+              + BrokerOutagePolicy.WATCHDOG_RISK
+              + ", and run 'rulemaker cluster watchdog disable'.");
 
   /** The type of a warning. */
   public enum Kind {
@@ -72,6 +81,9 @@ public record SafetyWarning(Kind kind, String node, String message) {
     if (!properties.fencingEnabled()) {
       warnings.add(FENCING_DISABLED);
     } else if (new WatchdogOptions(properties::value).isEnabled()) {
+      if (properties.brokerOutagePolicy().usesBrokers()) {
+        warnings.add(WATCHDOGS_ON_KAFKA);
+      }
       NodeState.privateValues(state.cib(), WatchdogOptions.RISK_ATTRIBUTE)
           .forEach((node, risk) -> warnings.add(watchdogUnsafe(node, risk)));
     }

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 final class ClientHandler {
   private static final String SELF_FENCING_MESSAGE =
       "A Kafka outage can reset healthy nodes, because they fence themselves without quorum. To"
-          + " prevent that, use fence devices, run 'rulemaker cluster watchdog disable' and set"
-          + " no-quorum-policy=freeze";
+          + " prevent that, use fence devices, run 'rulemaker cluster watchdog disable' and unset"
+          + " no-quorum-policy";
   private static final String ISOLATED_MESSAGE =
       "this node is isolated: it cannot reach the message brokers";
 
