@@ -158,11 +158,11 @@ class BrokerOutageTest {
 
     three.machine("b").stall(true);
     three.machine("c").stall(true);
-    three.run(3 * ScriptedCluster.LEASE_MS);
+    LossDetection timeout = new LossDetection(ScriptedCluster.LEASE_MS);
+    three.run(timeout.responseTimeoutMs());
     assertEquals(Set.of("a"), three.nodesOf("db"));
 
-    three.run(
-        new LossDetection(ScriptedCluster.LEASE_MS).reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
+    three.run(timeout.unresponsiveGraceMs());
     assertEquals(Set.of(), three.nodesOf("db"));
   }
 

@@ -194,11 +194,11 @@ public final class KafkaChannel implements MemberChannel {
     settings = settings.withLossDetectionMs(Math.max(ms, KafkaSettings.MIN_LOSS_DETECTION_MS));
   }
 
-  /** Passes a changed loss detection time to the presence trackers and the heartbeat publisher. */
+  /** Passes a changed loss detection time to the presence trackers and the clients. */
   private void applySettings() {
     KafkaSettings current = settings;
     views.setLossDetectionMs(current.lossDetectionMs());
-    clients.presence().setSettings(current);
+    clients.apply(current);
   }
 
   private void read() throws RetriableBrokerException {

@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -38,6 +39,9 @@ final class KafkaClients {
   private int messagePartitions;
   private long wallClockMs;
 
+  /** The request timeout of the open clients, in ms. */
+  private long requestTimeoutMs;
+
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean skipValidation;
 
@@ -59,16 +63,12 @@ final class KafkaClients {
       throws LinkException, RetriableBrokerException {
     KafkaSettings settings = currentSettings.get();
     try {
+      requestTimeoutMs = settings.requestTimeoutMs();
       TopicPartition presence = new TopicPartition(settings.presenceTopic(), 0);
       openConsumer(settings, records, presence);
       presencePublisher = newPublisher.get();
       presencePublisher.setReadOffset(consumer.position(presence));
-      // To limit the load on the brokers, an executor uses one producer for heartbeats and
-      // messages.
-      plainProducer =
-          settings.executor()
-              ? presencePublisher.producer()
-              : MessageSender.messageProducer(settings, Map.of());
+      plainProducer = plainProducer(settings);
       sender = new MessageSender(currentSettings, outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
       reset();
@@ -79,25 +79,66 @@ final class KafkaClients {
     }
   }
 
+  /** To limit the load on the brokers, an executor uses one producer for all its records. */
+  private Producer<byte[], byte[]> plainProducer(KafkaSettings settings) {
+    return settings.executor()
+        ? presencePublisher.producer()
+        : MessageSender.messageProducer(settings, Map.of());
+  }
+
+  /**
+   * Applies a new loss detection time. An open client keeps its timeouts, so this may replace the
+   * clients. The node stays present, keeps its leadership, and loses no message.
+   */
+  void apply(KafkaSettings settings) {
+    presencePublisher.setSettings(settings);
+    if (settings.requestTimeoutMs() == requestTimeoutMs) {
+      return;
+    }
+    Map<TopicPartition, Long> positions = new HashMap<>();
+    consumer.assignment().forEach(part -> positions.put(part, consumer.position(part)));
+    KafkaConsumer<byte[], byte[]> previous = consumer;
+    consumer = consumer(settings);
+    previous.close(CloseOptions.timeout(Duration.ZERO));
+    consumer.assign(positions.keySet());
+    positions.forEach(consumer::seek);
+    polling = polling(settings);
+    requestTimeoutMs = settings.requestTimeoutMs();
+
+    Producer<byte[], byte[]> heartbeats = presencePublisher.replaceProducer();
+    if (!settings.executor()) { // An executor's may still have messages to write.
+      heartbeats.close(Duration.ofMillis(settings.heartbeatMs()));
+    }
+    plainProducer = plainProducer(settings);
+    sender.reopen(plainProducer);
+  }
+
+  private PresencePolling polling(KafkaSettings settings) {
+    return settings.executor()
+        ? new PresencePolling(
+            consumer,
+            new TopicPartition(settings.presenceTopic(), 0),
+            () -> 2 * currentSettings.get().heartbeatMs())
+        : new PresencePolling(
+            consumer,
+            new TopicPartition(settings.executorsTopic(), 0),
+            () -> currentSettings.get().heartbeatMs() / 4);
+  }
+
   private void openConsumer(
       KafkaSettings settings, EncryptedRecordCodec records, TopicPartition presence)
       throws LinkException, RetriableBrokerException {
     consumer = consumer(settings);
     messagePartitions = partitions(settings);
     records.setPartitions(messagePartitions);
-    TopicPartition executors = new TopicPartition(settings.executorsTopic(), 0);
-    polling =
-        settings.executor()
-            ? new PresencePolling(consumer, presence, () -> 2 * currentSettings.get().heartbeatMs())
-            : new PresencePolling(
-                consumer, executors, () -> currentSettings.get().heartbeatMs() / 4);
+    polling = polling(settings);
     List<TopicPartition> read = new ArrayList<>();
     read.add(presence);
     int own = records.partition(settings.node());
     read.add(new TopicPartition(settings.messagesTopic(), own));
     read.add(new TopicPartition(settings.actionsTopic(), own));
     if (!settings.executor()) {
-      read.add(executors);
+      read.add(new TopicPartition(settings.executorsTopic(), 0));
     }
     consumer.assign(read);
     consumer.seekToEnd(read);

@@ -105,9 +105,8 @@ public record KafkaSettings(
     properties.put("bootstrap.servers", brokers);
     properties.putIfAbsent("client.id", "rulemaker-" + cluster + "-" + node);
     // TCP doubles its retransmission interval, which would double the length of a disturbance, so
-    // a client replaces a connection that does not respond. An open client keeps these timeouts.
-    // They are therefore the same for all usual loss detection times, up to 10 s.
-    long timeoutMs = Math.max(MIN_REQUEST_TIMEOUT_MS, new LossDetection(lossDetectionMs).leaseMs());
+    // a client replaces a connection that does not respond.
+    long timeoutMs = requestTimeoutMs();
     properties.put("request.timeout.ms", String.valueOf(timeoutMs));
     properties.putIfAbsent("socket.connection.setup.timeout.ms", String.valueOf(timeoutMs));
     properties.putIfAbsent(
@@ -119,6 +118,14 @@ public record KafkaSettings(
     properties.putIfAbsent("metric.reporters", "");
     properties.putIfAbsent("enable.metrics.push", "false");
     return properties;
+  }
+
+  /**
+   * Returns the clients' request timeout in ms. A change replaces the clients, so it is the same
+   * for all usual loss detection times, up to 10 s.
+   */
+  long requestTimeoutMs() {
+    return Math.max(MIN_REQUEST_TIMEOUT_MS, new LossDetection(lossDetectionMs).leaseMs());
   }
 
   /**

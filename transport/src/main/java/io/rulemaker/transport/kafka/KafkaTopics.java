@@ -44,6 +44,7 @@ final class KafkaTopics {
   /** Replaces a record limit that is too low, in bytes. Hosted services allow this much. */
   static final int RECORD_LIMIT = 1_000_000;
 
+  private static final String MIN_IN_SYNC = "min.insync.replicas";
   private static final String TIMESTAMP_TYPE = "message.timestamp.type";
   private static final int MESSAGE_PARTITIONS = 16;
   private static final int NEW_TOPIC_MAX_ATTEMPTS = 50;
@@ -206,8 +207,13 @@ final class KafkaTopics {
     Map<String, String> configs = required();
     configs.put("retention.ms", RETENTION_MS);
     configs.put("segment.ms", RETENTION_MS); // Retention deletes only whole segments.
-    configs.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
+    configs.put(MIN_IN_SYNC, String.valueOf(minInSync(replicas)));
     return configs;
+  }
+
+  /** Returns a majority of the replicas, unless the loss of one broker would then block writes. */
+  private static int minInSync(int replicas) {
+    return Math.max(1, Math.min(replicas - 1, replicas / 2 + 1));
   }
 
   /** Describes the existing topics. Retries, because a new topic takes time to propagate. */
@@ -258,7 +264,15 @@ final class KafkaTopics {
       if (e.getCause() instanceof RetriableException) {
         throw e;
       }
-      throw invalidSettings(topic.name(), config, corrections);
+      RetriableBrokerException refused = invalidSettings(topic.name(), config, corrections);
+      // Such a topic works while all brokers are up, so it is no reason to stay disconnected.
+      if (corrections.size() == 1
+          && value(config, MIN_IN_SYNC).equals("" + replicas(topic))
+          && corrections.containsKey(MIN_IN_SYNC)) {
+        LOG.warn("The loss of one broker will block the cluster: {}", refused.getMessage());
+        return;
+      }
+      throw refused;
     }
     for (int left = NEW_TOPIC_MAX_ATTEMPTS;
         !corrections(config(admin, topic), replicas(topic)).isEmpty();
@@ -310,10 +324,10 @@ final class KafkaTopics {
   private static Map<String, String> corrections(Config config, int replicas) {
     Map<String, String> corrections = required();
     corrections.entrySet().removeIf(each -> each.getValue().equals(value(config, each.getKey())));
-    int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
+    int inSync = Integer.parseInt(value(config, MIN_IN_SYNC));
     // With one in-sync replica of three, acknowledged records could be lost.
-    if ((replicas > 2 && inSync < 2) || inSync > replicas) {
-      corrections.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
+    if ((replicas > 2 && inSync < 2) || inSync > Math.max(1, replicas - 1)) {
+      corrections.put(MIN_IN_SYNC, String.valueOf(minInSync(replicas)));
     }
     if (Integer.parseInt(value(config, "max.message.bytes")) < MessageParts.MIN_RECORD_LIMIT) {
       corrections.put("max.message.bytes", String.valueOf(RECORD_LIMIT));

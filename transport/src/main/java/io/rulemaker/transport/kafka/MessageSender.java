@@ -49,10 +49,7 @@ import org.slf4j.LoggerFactory;
 final class MessageSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
 
-  /**
-   * How long a producer retries at least, in ms. An open producer keeps its timeouts, so they must
-   * also suit a loss detection time that is raised later.
-   */
+  /** How long a producer retries at least, in ms. */
   private static final long MIN_DELIVERY_TIMEOUT_MS = 30_000;
 
   /** Kafka's default for {@code transaction.max.timeout.ms}. */
@@ -74,6 +71,9 @@ final class MessageSender implements AutoCloseable {
 
     record Lead(boolean leads) implements Task {}
 
+    /** Continues with another plain producer, and renews the leader's. */
+    record Reopen(Producer<byte[], byte[]> plainProducer) implements Task {}
+
     record Stop() implements Task {}
   }
 
@@ -81,21 +81,23 @@ final class MessageSender implements AutoCloseable {
   private final Consumer<String> outranked;
   private final EncryptedRecordCodec records;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
-  private final Producer<byte[], byte[]> plainProducer;
   private final RepeatedWarnings warnings;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages").vital();
   private final Deque<Future<?>> unacknowledged = new ArrayDeque<>();
   private final AtomicBoolean repairing = new AtomicBoolean();
+  private Producer<byte[], byte[]> plainProducer;
   private Producer<byte[], byte[]> leaderProducer;
   private boolean leads;
 
   /**
    * Creates the sender and starts its thread.
    *
-   * @param settings returns the current settings; open producers keep their request timeouts
+   * @param settings returns the current settings; open producers keep their timeouts until {@link
+   *     #reopen}
    * @param outranked called if this member cannot write as leader, or the brokers did not confirm
    *     such a write
-   * @param plainProducer the producer for writes not made as leader; not closed by this class
+   * @param plainProducer the producer for writes not made as leader; closed here only if it is
+   *     replaced
    */
   MessageSender(
       Supplier<KafkaSettings> settings,
@@ -149,6 +151,11 @@ final class MessageSender implements AutoCloseable {
     tasks.add(new Task.Write(receivers, body, System.nanoTime()));
   }
 
+  /** Switches to producers with the current timeouts, once the queued messages are written. */
+  void reopen(Producer<byte[], byte[]> replacement) {
+    tasks.add(new Task.Reopen(replacement));
+  }
+
   void lead(boolean isLeader) {
     tasks.add(new Task.Lead(isLeader));
   }
@@ -198,10 +205,13 @@ final class MessageSender implements AutoCloseable {
         write(writes, actions);
         writes.clear();
         actions.clear();
-        if (!(task instanceof Task.Lead change)) {
+        if (task instanceof Task.Lead change) {
+          setLeader(change.leads());
+        } else if (task instanceof Task.Reopen reopen) {
+          replaceProducers(reopen.plainProducer());
+        } else {
           return false;
         }
-        setLeader(change.leads());
       }
     }
     write(writes, actions);
@@ -258,6 +268,16 @@ final class MessageSender implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       }
+    }
+  }
+
+  private void replaceProducers(Producer<byte[], byte[]> replacement) {
+    awaitAcknowledgements(System.nanoTime());
+    plainProducer.close(Duration.ZERO);
+    plainProducer = replacement;
+    if (leads) {
+      // A deposed leader must not take the transactional ID back, so the brokers confirm it first.
+      write(List.of(), List.of(() -> setLeader(true)));
     }
   }
 

@@ -27,7 +27,7 @@ final class PresencePublisher implements AutoCloseable {
   private final PresenceTracker executors;
   private final RepeatedWarnings warnings;
   private final Runnable acknowledged;
-  private final Producer<byte[], byte[]> producer;
+  private volatile Producer<byte[], byte[]> producer;
   private long joinedNs;
   private long lastHeartbeatNs;
   private boolean joining;
@@ -64,9 +64,19 @@ final class PresencePublisher implements AutoCloseable {
     this.executors = executors;
     this.warnings = warnings;
     this.acknowledged = acknowledged;
-    this.producer =
-        MessageSender.producer(
-            settings, Map.of("max.block.ms", String.valueOf(settings.heartbeatMs())));
+    this.producer = newProducer();
+  }
+
+  private Producer<byte[], byte[]> newProducer() {
+    return MessageSender.producer(
+        settings, Map.of("max.block.ms", String.valueOf(settings.heartbeatMs())));
+  }
+
+  /** Continues with a producer that has the current timeouts, and returns the previous one. */
+  Producer<byte[], byte[]> replaceProducer() {
+    Producer<byte[], byte[]> previous = producer;
+    producer = newProducer();
+    return previous;
   }
 
   Producer<byte[], byte[]> producer() {
@@ -220,7 +230,7 @@ final class PresencePublisher implements AutoCloseable {
     producer.close(Duration.ZERO);
   }
 
-  /** Applies a new loss detection time. The producer keeps its request timeouts. */
+  /** Applies a new loss detection time, except to the open producer. */
   void setSettings(KafkaSettings changed) {
     settings = changed;
   }

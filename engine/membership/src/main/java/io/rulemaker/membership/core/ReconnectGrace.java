@@ -95,7 +95,7 @@ public final class ReconnectGrace {
     }
     deadlinesMs.keySet().retainAll(new HashSet<>(missing));
 
-    long deadlineMs = self.nowMs() + graceMs();
+    long deadlineMs = self.nowMs() + self.lease().timeout().unresponsiveGraceMs();
     return missing.stream()
         .filter(this::isPresent)
         .filter(node -> self.nowMs() < deadlinesMs.computeIfAbsent(node, it -> deadlineMs))

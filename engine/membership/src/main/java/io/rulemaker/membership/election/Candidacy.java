@@ -8,6 +8,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -169,8 +170,11 @@ public final class Candidacy {
   private boolean mayQuorumBeDisturbed(Election election) {
     boolean awaitsWitness =
         election.needsWitness() && !witness.hasResponded(election.term()) && !witness.isLost();
+    long brokerMs =
+        view.isBrokered() ? LossDetection.remainingBrokerFailoverMs(self.responseTimeoutMs()) : 0;
     return (awaitsWitness || (!election.hasQuorum() && quorum.isConnected()))
-        && self.nowMs() - election.requestedMs() < self.responseTimeoutMs() - self.leaseMs();
+        && self.nowMs() - election.requestedMs()
+            < Math.max(brokerMs, self.responseTimeoutMs() - self.leaseMs());
   }
 
   /**

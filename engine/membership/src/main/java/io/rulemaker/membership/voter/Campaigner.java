@@ -13,6 +13,7 @@ import io.rulemaker.membership.lease.LeaseGuard;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,16 +50,20 @@ final class Campaigner implements Reelection {
   /** Starts or schedules an election if this member has no leader and has not voted. */
   void seekLeader() {
     if (state.current() instanceof Unattached) {
-      long delayMs =
-          view.isIsolated()
-              ? ISOLATION_PERIODS * self.lossDetectionMs()
-              : candidacy.timer().delayMs();
+      long delayMs = view.isIsolated() ? isolationDelayMs() : candidacy.timer().delayMs();
       if (delayMs > 0) {
         out.timer(Timers.ELECTION, delayMs);
       } else if (!backOff()) {
         campaign();
       }
     }
+  }
+
+  /** The brokers have already been silent for the loss detection time and a lease. */
+  private long isolationDelayMs() {
+    return Math.max(
+        ISOLATION_PERIODS * self.lossDetectionMs(),
+        LossDetection.remainingBrokerFailoverMs(self.lossDetectionMs() + self.leaseMs()));
   }
 
   void handleElectionTimer() {

@@ -38,6 +38,12 @@ public record LossDetection(long ms) {
   /** Covers Kafka's default time to replace a crashed broker, 9 s. */
   private static final long MIN_RECONNECT_MS = 10_000;
 
+  /**
+   * How long Kafka needs to replace a crashed broker, with its default settings: a session of 9 s,
+   * which begins again if that broker was also the controller.
+   */
+  private static final long BROKER_FAILOVER_MS = 20_000;
+
   /** The shortest lease, in ms, unless the loss detection time is shorter still. */
   private static final long MIN_LEASE_MS = 1_000;
 
@@ -105,6 +111,22 @@ public record LossDetection(long ms) {
   /** Returns how long nodes may take to reconnect after an outage of the Kafka brokers, in ms. */
   public long reconnectMs() {
     return Math.max(MIN_RECONNECT_MS, 2 * ms);
+  }
+
+  /**
+   * Returns how much longer the crash of one Kafka broker can block messages, once they have been
+   * blocked for some time, in ms.
+   */
+  public static long remainingBrokerFailoverMs(long elapsedMs) {
+    return Math.max(0, BROKER_FAILOVER_MS - elapsedMs);
+  }
+
+  /**
+   * Returns how long a leader waits for a node that is present on Kafka but does not respond, in
+   * ms. If that node is leading a minority, it applies no-quorum-policy before then.
+   */
+  public long unresponsiveGraceMs() {
+    return Math.max(reconnectMs(), remainingBrokerFailoverMs(responseTimeoutMs()) + 3 * leaseMs());
   }
 
   /**
