@@ -12,6 +12,7 @@ import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -86,10 +87,16 @@ class ExecutorSessionsTest {
     }
   }
 
+  /** The garbage collector would close a socket that the test no longer refers to. */
+  private final List<Connection> requests = new ArrayList<>();
+
   @AfterEach
-  void close() {
+  void close() throws IOException {
     executor.sessions.close();
     member.sessions.close();
+    for (Connection connection : requests) {
+      connection.close();
+    }
   }
 
   private Connection connect(End from, int link) throws IOException {
@@ -117,6 +124,7 @@ class ExecutorSessionsTest {
   /** Requests a session without the production code, and sends no heartbeats. */
   private DataOutputStream request(String addresses) throws IOException {
     Connection connection = Connection.open();
+    requests.add(connection);
     DataOutputStream out = new DataOutputStream(connection.client().getOutputStream());
     out.writeByte(1);
     out.writeLong(7);
