@@ -2,10 +2,12 @@ package io.rulemaker.membership;
 
 import static io.rulemaker.membership.CrmshClusters.changes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Event;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -73,6 +75,19 @@ class BrokerOutageDefaultsTest {
     cluster.run(20_000);
 
     assertEquals(List.of("stop db b", "start db b"), changes(cluster));
+  }
+
+  /** The low-level tools retry for ten seconds, and the default timeout of a monitor is twenty. */
+  @Test
+  void agentsCanSetAttributesAsSoonAsTheMemberIsIsolated() throws CibException {
+    ScriptedCluster cluster = start(SERVICES + "property loss-detection=7s\n");
+    interruptBrokers(cluster, OUTAGE_MS);
+    cluster.run(10_000);
+
+    Event score = new Event.AttributeChanged("b", "master-db", "10");
+    Reply reply = cluster.machine("b").answer(new Command.SubmitEvent(score));
+
+    assertInstanceOf(Reply.Done.class, reply);
   }
 
   @ParameterizedTest

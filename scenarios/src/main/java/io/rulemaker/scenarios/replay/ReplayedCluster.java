@@ -4,6 +4,7 @@ import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.PlacementReasons;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
@@ -21,6 +22,8 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.OptionsReader;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -112,11 +115,28 @@ final class ReplayedCluster {
         false,
         VirtualCluster.NAME,
         ZoneId.of("UTC"));
+    keepKafkaDefault(configured, startMs, notes);
     this.initial = configured;
     this.cluster =
         new VirtualCluster(
             quorum, policies, configured, startMs, new RandomChoices.None(timing), null);
     cluster.setDeciderFactory(this::decider);
+  }
+
+  /** The simulated nodes have direct connections, which have another default. */
+  private static void keepKafkaDefault(Element cib, long startMs, Consumer<String> notes) {
+    ClusterProperties properties = ClusterProperties.of(cib, startMs / 1000);
+    boolean unfences = OptionsReader.isUnfencingInUse(new CibDocument(cib));
+    if (properties
+        .brokerOutagePolicy()
+        .keepsFencedResources(properties.fencingEnabled(), unfences)) {
+      Element options = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
+      options
+          .add("cluster_property_set", "kafka-defaults")
+          .addPair("kafka-defaults-policy", "no-quorum-policy", "freeze");
+      notes.accept(
+          "the CIB is from a cluster on Kafka; simulating direct connections with no-quorum-policy=freeze");
+    }
   }
 
   VirtualCluster virtual() {

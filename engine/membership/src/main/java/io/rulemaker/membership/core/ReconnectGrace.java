@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -34,6 +35,9 @@ public final class ReconnectGrace {
   /** Until when the nodes that were never seen count as present, in ms. */
   private long unseenUntilMs = Long.MIN_VALUE;
 
+  /** Until when this member waits for the brokers to return, in ms; empty while it reaches them. */
+  private OptionalLong isolationDeadlineMs = OptionalLong.empty();
+
   ReconnectGrace(LocalNode self) {
     this.self = self;
   }
@@ -49,6 +53,14 @@ public final class ReconnectGrace {
       unseenUntilMs = self.nowMs() + graceMs();
     }
     isolated = view.cutOff();
+    long deadlineMs = self.nowMs() + self.lease().timeout().isolationGraceMs();
+    isolationDeadlineMs =
+        isolated ? OptionalLong.of(isolationDeadlineMs.orElse(deadlineMs)) : OptionalLong.empty();
+  }
+
+  /** Returns whether this member is isolated, but must not apply no-quorum-policy yet. */
+  public boolean awaitsBrokers() {
+    return self.nowMs() < isolationDeadlineMs.orElse(Long.MIN_VALUE);
   }
 
   /** Ends the grace periods of the members that have joined this member's leader. */

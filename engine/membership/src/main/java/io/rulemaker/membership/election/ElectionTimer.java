@@ -74,6 +74,14 @@ public final class ElectionTimer {
     restart();
   }
 
+  /**
+   * Returns how long an isolated member waits before it leads itself, in ms. Its agents cannot set
+   * attributes until then, so only a member that is starting waits for the brokers.
+   */
+  public long isolatedDelayMs() {
+    return hasSeenLeader ? 0 : self.lease().timeout().isolationGraceMs();
+  }
+
   /** Counts an election. Call before this member votes in a new term, for itself or another. */
   public void recordElection() {
     elections = failedElections() + 1;

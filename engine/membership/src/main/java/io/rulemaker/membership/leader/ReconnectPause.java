@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  * joins in time is therefore not fenced, whatever the status has recorded about it during the
  * outage.
  *
- * <p>A leader without quorum does not pause, because it must apply {@code no-quorum-policy} before
- * a quorum takes over its resources. It cannot fence the missing nodes, unless it ignores quorum.
+ * <p>A leader without quorum does not wait for nodes, because it must apply {@code
+ * no-quorum-policy} before a quorum takes over its resources. It cannot fence the missing nodes,
+ * unless it ignores quorum. It pauses only at the beginning of a broker outage.
  */
 final class ReconnectPause {
   private static final String TIMER = "reconnecting nodes";
@@ -46,7 +47,7 @@ final class ReconnectPause {
 
   /** Returns the events of a controller step, preceded by a pause if one must begin. */
   List<Event> addTo(List<Event> events) {
-    if (reconnecting().isEmpty() || paused) {
+    if ((reconnecting().isEmpty() && !grace.awaitsBrokers()) || paused) {
       return events;
     }
     paused = true;
@@ -63,11 +64,11 @@ final class ReconnectPause {
       return Optional.empty();
     }
     List<String> nodes = reconnecting();
-    paused = !nodes.isEmpty();
+    paused = !nodes.isEmpty() || grace.awaitsBrokers();
     if (!paused) {
       return Optional.of(new Event.DecisionsPaused(false));
     }
-    if (!reported) {
+    if (!reported && !nodes.isEmpty()) {
       reported = true;
       control.note(
           "Decisions are paused while nodes reconnect: " + String.join(", ", nodes), () -> paused);

@@ -13,7 +13,6 @@ import io.rulemaker.membership.lease.LeaseGuard;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
-import io.rulemaker.scheduler.config.LossDetection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +22,6 @@ import org.jspecify.annotations.Nullable;
  * leader, so the leader's components can safely call it in the middle of a step.
  */
 final class Campaigner implements Reelection {
-  /**
-   * How long an isolated member waits before it applies no-quorum-policy, in loss detection times.
-   */
-  private static final int ISOLATION_PERIODS = 2;
-
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
@@ -50,20 +44,14 @@ final class Campaigner implements Reelection {
   /** Starts or schedules an election if this member has no leader and has not voted. */
   void seekLeader() {
     if (state.current() instanceof Unattached) {
-      long delayMs = view.isIsolated() ? isolationDelayMs() : candidacy.timer().delayMs();
+      long delayMs =
+          view.isIsolated() ? candidacy.timer().isolatedDelayMs() : candidacy.timer().delayMs();
       if (delayMs > 0) {
         out.timer(Timers.ELECTION, delayMs);
       } else if (!backOff()) {
         campaign();
       }
     }
-  }
-
-  /** The brokers have already been silent for the loss detection time and a lease. */
-  private long isolationDelayMs() {
-    return Math.max(
-        ISOLATION_PERIODS * self.lossDetectionMs(),
-        LossDetection.remainingBrokerFailoverMs(self.lossDetectionMs() + self.leaseMs()));
   }
 
   void handleElectionTimer() {

@@ -122,6 +122,15 @@ public record LossDetection(long ms) {
   }
 
   /**
+   * Returns how long a member that has lost the Kafka brokers waits before it applies
+   * no-quorum-policy, in ms. By its start, they have been silent for the loss detection time and
+   * one lease.
+   */
+  public long isolationGraceMs() {
+    return Math.max(2 * ms, remainingBrokerFailoverMs(ms + leaseMs()));
+  }
+
+  /**
    * Returns how long a leader waits for a node that is present on Kafka but does not respond, in
    * ms. If that node is leading a minority, it applies no-quorum-policy before then.
    */
