@@ -22,11 +22,6 @@ import org.jspecify.annotations.Nullable;
  * leader, so the leader's components can safely call it in the middle of a step.
  */
 final class Campaigner implements Reelection {
-  /**
-   * How long an isolated member waits before it applies no-quorum-policy, in loss detection times.
-   */
-  private static final int ISOLATION_PERIODS = 2;
-
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
@@ -50,9 +45,7 @@ final class Campaigner implements Reelection {
   void seekLeader() {
     if (state.current() instanceof Unattached) {
       long delayMs =
-          view.isIsolated()
-              ? ISOLATION_PERIODS * self.lossDetectionMs()
-              : candidacy.timer().delayMs();
+          view.isIsolated() ? candidacy.timer().isolatedDelayMs() : candidacy.timer().delayMs();
       if (delayMs > 0) {
         out.timer(Timers.ELECTION, delayMs);
       } else if (!backOff()) {
