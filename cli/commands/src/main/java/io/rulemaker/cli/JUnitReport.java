@@ -1,5 +1,9 @@
 package io.rulemaker.cli;
 
+import java.io.StringWriter;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -64,10 +68,41 @@ final class JUnitReport {
       if (directory != null && Files.notExists(directory)) {
         Files.createDirectories(directory);
       }
-      OutputFile.write(file, CibWriter.write(suite));
+      OutputFile.write(file, xml(suite));
     } catch (IOException e) {
       throw AdminException.cannotWrite(file, e);
     }
+  }
+
+  /** Serializes the report with each message also as text, which is all that GitLab shows. */
+  private static String xml(Element suite) {
+    StringWriter text = new StringWriter();
+    try {
+      XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+      write(suite, out);
+      out.close();
+    } catch (XMLStreamException e) {
+      throw new IllegalStateException("cannot serialize the report", e);
+    }
+    return text.toString();
+  }
+
+  private static void write(Element element, XMLStreamWriter out) throws XMLStreamException {
+    out.writeStartElement(element.name());
+    for (int i = 0; i < element.attributeCount(); i++) {
+      out.writeAttribute(element.attributeName(i), legal(element.attributeValue(i)));
+    }
+    out.writeCharacters(legal(element.get("message", element.children().isEmpty() ? "" : "\n")));
+    for (Element child : element.children()) {
+      write(child, out);
+    }
+    out.writeEndElement();
+    out.writeCharacters("\n");
+  }
+
+  /** Replaces the characters that XML cannot represent, such as the escapes of colored output. */
+  private static String legal(String text) {
+    return text.replaceAll("[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
   }
 
   static Element of(String file, String title, List<String> failures) {
