@@ -543,6 +543,7 @@
                         <exclude>commons-lang:commons-lang</exclude> <!-- CVE-2025-48924; never fixed -->
                         <exclude>commons-io:commons-io:(,2.14.0)</exclude> <!-- CVE-2024-47554 -->
                         <exclude>org.apache.camel:*:(,4.10.3)</exclude> <!-- CVE-2025-27636, CVE-2025-29891 -->
+                        <exclude>org.apache.httpcomponents.client5:*</exclude> <!-- CVE-2026-71290; the JDK has the client that we need -->
                         <exclude>org.apache.kafka:kafka-clients:(,3.9.1)</exclude> <!-- CVE-2025-27817, CVE-2025-27818 -->
                         <exclude>org.lz4:lz4-java</exclude> <!-- CVE-2025-12183, CVE-2025-66566; continued as at.yawk.lz4 -->
                         <exclude>at.yawk.lz4:lz4-java:(,1.10.1)</exclude> <!-- CVE-2025-66566 -->

@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.rulemaker</groupId>
-    <artifactId>rulemaker</artifactId>
+    <artifactId>rulemaker-engine-modules</artifactId>
     <version>0.4.0</version>
+    <relativePath>../engine/pom.xml</relativePath>
   </parent>
   <artifactId>rulemaker-transport</artifactId>
   <name>Rulemaker transport</name>
@@ -78,13 +79,12 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Components that integrations load on demand; they are not on the class path. -->
     <dependency>
-      <groupId>org.apache.camel</groupId>
-      <artifactId>camel-http</artifactId>
-      <version>${camel.version}</version>
-      <scope>provided</scope>
+      <groupId>org.eclipse.paho</groupId>
+      <artifactId>org.eclipse.paho.mqttv5.client</artifactId>
+      <version>1.2.5</version>
     </dependency>
+    <!-- Components that integrations load on demand; they are not on the class path. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-kafka</artifactId>
@@ -95,13 +95,6 @@
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-mail</artifactId>
       <version>${camel.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <!-- The latest published version; IntegrationLinkTest verifies that it is compatible. -->
-      <groupId>org.apache.camel</groupId>
-      <artifactId>camel-paho-mqtt5</artifactId>
-      <version>4.17.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- A real broker that the tests run as a separate process. -->

@@ -3,9 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.rulemaker</groupId>
-    <artifactId>rulemaker</artifactId>
+    <artifactId>rulemaker-engine-modules</artifactId>
     <version>0.4.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>rulemaker-node</artifactId>
   <name>Rulemaker node</name>

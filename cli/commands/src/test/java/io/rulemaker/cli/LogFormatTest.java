@@ -1,5 +1,9 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.transport.integration.DeliveryResult;
+import io.rulemaker.transport.integration.Sender;
+import io.rulemaker.transport.integration.OutgoingEvent;
+import io.rulemaker.transport.integration.Receiver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.integration.Integration.Kind;
 import io.rulemaker.fixtures.ChildJvm;
-import io.rulemaker.transport.integration.CamelComponentLoader;
-import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Map;
@@ -28,22 +30,23 @@ class LogFormatTest {
 
   /** Opens a Kafka integration in each direction, with a value that the client rejects. */
   public static final class InvalidIntegration {
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-      try {
-        link(false).open();
-      } catch (IOException e) {
-        LoggerFactory.getLogger("test").warn("Cannot open: {}", e.getMessage());
+    public static void main(String[] arguments) {
+      try (Sender sender = new Sender(() -> integration(false))) {
+        DeliveryResult result = sender.send(new OutgoingEvent("", OutgoingEvent.Severity.NOTICE, "{}"));
+        LoggerFactory.getLogger("test").warn("Cannot send: {}", result.reason());
       }
-      link(true).open(message -> {});
-      Thread.sleep(60_000); // The consumer fails in the background.
-      System.exit(1);
+      try {
+        Receiver.of(integration(true), "demo").run(null);
+      } catch (Exception e) {
+        LoggerFactory.getLogger("test").warn("Cannot receive: {}", DeliveryResult.retry(e).reason());
+      }
+      LoggerFactory.getLogger("org.apache.camel.component.kafka.KafkaProducer").warn("hunter2");
     }
 
-    private static IntegrationLink link(boolean receives) {
+    private static Integration integration(boolean receives) {
       Map<String, String> parameters =
           Map.of("brokers", "127.0.0.1:9", "topic", "t", "security.protocol", "hunter2");
-      Integration integration = new Integration("one", Kind.KAFKA, receives, parameters);
-      return new IntegrationLink(integration, CamelComponentLoader.loader());
+      return new Integration("one", Kind.KAFKA, receives, parameters);
     }
   }
 
@@ -53,7 +56,7 @@ class LogFormatTest {
     StringBuilder lines = new StringBuilder();
     try (BufferedReader output = process.inputReader(UTF_8)) {
       String line;
-      while (lines.indexOf("WARN  KafkaFetchRecords") < 0 && (line = output.readLine()) != null) {
+      while (lines.indexOf("WARN  KafkaProducer") < 0 && (line = output.readLine()) != null) {
         lines.append(line).append('\n');
       }
     } finally {
@@ -62,7 +65,8 @@ class LogFormatTest {
 
     String log = lines.toString();
     assertFalse(log.contains("hunter2"), log);
-    assertTrue(log.contains("Cannot open: the client failed with ConfigException"), log);
+    assertTrue(log.contains("Cannot send: the client failed with ConfigException"), log);
+    assertTrue(log.contains("Cannot receive: the client failed with ConfigException"), log);
     assertTrue(log.contains("The client of an integration failed"), log);
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.admin;
 
+import io.rulemaker.admin.status.IntegrationStatus;
+import io.rulemaker.membership.Reply;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.Cibs;
@@ -32,7 +34,7 @@ public final class ConfigurationQueries {
    * @param problem why the integration is currently failing; empty if it works
    */
   public record IntegrationState(
-      String id, String kind, boolean receives, Map<String, String> parameters, String problem) {}
+      String id, String kind, boolean receives, Map<String, String> parameters, String problem, IntegrationStatus status) {}
 
   /** Returns the parts of the configuration that match {@link ConfigurationView} selectors. */
   public ConfigurationView select(List<String> selectors) {
@@ -107,18 +109,17 @@ public final class ConfigurationQueries {
   }
 
   public List<IntegrationState> integrations() {
-    Element cib = cib();
-    Map<String, String> problems = IntegrationStates.problems(cib);
+    Reply.State state = connection.state();
     List<IntegrationState> states = new ArrayList<>();
-    for (Integration each : Integration.of(cib)) {
-      String problem = problems.getOrDefault(each.id(), "");
+    for (Integration each : Integration.of(state.cib())) {
+      IntegrationStatus status = IntegrationStates.of(each, state, Cibs.nowSeconds());
       states.add(
           new IntegrationState(
               each.id(),
               each.kind().text(),
               each.receives(),
               redacted(each.parameters()),
-              problem));
+status.problem(), status));
     }
     return states;
   }
@@ -146,6 +147,8 @@ public final class ConfigurationQueries {
   private static Map<String, String> redacted(Map<String, String> values) {
     Map<String, String> shown = new TreeMap<>();
     values.forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
+    shown.computeIfPresent(
+        Integration.AUTHORITY, (name, value) -> value.contains("\n") ? "(PEM text)" : value);
     return shown;
   }
 

@@ -1,5 +1,8 @@
 package io.rulemaker.node;
 
+import io.rulemaker.node.integration.IntegrationContext;
+import io.rulemaker.agents.SecretStore;
+import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.UnsupportedFormatException;
@@ -138,7 +141,7 @@ public final class NodeService {
   /** Starting the HTTPS server is slow, and must not delay the other timers. */
   private final NodeTimers httpsTimers = new NodeTimers(1, "https-timer");
 
-  /** Answers the client queries that read from disk, which must not delay heartbeats. */
+  /** Answers the client queries that read from disk, and stores the queued events. */
   private final NodeTimers queryTimers = new NodeTimers(1, "history");
 
   /** Maintains the host's interfaces and the copy of the CIB, which can block. */
@@ -199,13 +202,19 @@ public final class NodeService {
     stored.ifPresent(network::revokeKeysOfRemoved);
     this.integrations =
         new Integrations(
-            config.cluster(),
-            config.node(),
+            new IntegrationContext(
+                config.cluster(),
+                config.node(),
+                () -> NodeKey.read(config.key()).publicKey().cluster(),
+                loop,
+                SecretStore.standard(),
+                decisions.causes()::of,
+                this::isHttpsListening,
+                ThreadPriority::setCompute,
+                IntegrationContext.INITIAL_BACKOFF_MS),
+            config.data().resolve("integrations"),
             current::integrations,
-            loop::leads,
-            loop,
-            decisions.causes()::of,
-            ThreadPriority::setCompute);
+            loop::leads);
     this.alerts = new AlertRunner(current::alerts, Version.number());
     this.timeline =
         new TimelineRecorder(
@@ -288,7 +297,8 @@ public final class NodeService {
                     decisions.requests(),
                     httpsTimers,
                     config.hosts(),
-                    network.link::queues));
+                    network.link::queues,
+ integrations.inbox()));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog =
         new NodeWatchdog(
@@ -425,6 +435,7 @@ public final class NodeService {
     if (!config.role().isExecutor()) {
       timeline.start();
       timers.every(POLL_INTERVAL_MS, integrations::reconcile);
+      queryTimers.every(POLL_INTERVAL_MS, integrations::save);
       // The server's threads inherit this priority, so that clients cannot delay heartbeats.
       httpsTimers.after(0, ThreadPriority::setCompute);
       httpsTimers.every(POLL_INTERVAL_MS, https::reconcile);
@@ -606,6 +617,10 @@ public final class NodeService {
     LOG.error("Internal error in the member state machine; shutting down the node service", cause);
     worker.refuse("the node service failed");
     stop(ExitCodes.INTERNAL);
+  }
+
+  private boolean isHttpsListening() {
+    return https.isListening();
   }
 
   private void stop(int exitCode) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the Camel components for integrations, which are not on the class path. An installation has
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * build.
  */
 public final class CamelComponentLoader {
-  private static ClassLoader loader;
+  private static @Nullable ClassLoader loader;
 
   private CamelComponentLoader() {}
 

@@ -1,5 +1,10 @@
 package io.rulemaker.cli.live;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.rulemaker.cib.integration.DeliveryOutcome;
+import io.rulemaker.transport.integration.DeliveryResult;
+import io.rulemaker.transport.integration.Sender;
+import io.rulemaker.transport.integration.OutgoingEvent;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import static io.rulemaker.cib.integration.Integration.EVENT_FORMAT;
@@ -11,8 +16,6 @@ import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.cib.integration.Integration;
-import io.rulemaker.transport.integration.CamelComponentLoader;
-import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +44,8 @@ public final class IntegrationCommand extends ClusterChangeCommand {
             + " password, or token%n  kafka    brokers, topic; optionally Kafka client"
             + " properties%n  mqtt     server, topic; optionally user and password%n  mail"
             + "     server, from, to; optionally user and password%n  syslog   server",
+        "The parameter 'ca' names a private certificate authority for any kind: PEM text, or"
+            + " {secret:NAME}.",
         "The parameter 'events' selects the event types to send: failure, news (node and leader"
             + " changes), decision and incident (default: all)."
       })
@@ -74,7 +79,7 @@ public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "list",
-      description = "List the integrations and their current errors. Secrets are hidden.")
+      description = "List the integrations with their connection states and delivery results. Secrets are hidden.")
   static void list(@Mixin LiveSession session) {
     List<IntegrationState> all = session.admin().configuration().integrations();
     session.output.list(all, IntegrationCommand::line, "integrations", "integration");
@@ -83,16 +88,16 @@ public final class IntegrationCommand extends ClusterChangeCommand {
   private static String line(IntegrationState state) {
     String direction = state.receives() ? ", receives " : " ";
     String problem = state.problem().isEmpty() ? "" : " FAILING: " + state.problem();
-    return state.id() + ": " + state.kind() + direction + state.parameters() + problem;
+    return state.id() + ": " + state.kind() + direction + state.parameters() + problem + "\n  " + state.status().summary();
   }
 
   @Command(
       name = "test",
       description =
-          "Send a test event through an integration, from this machine, and report the result.")
+          "Send a test event through an integration, from this machine, and report whether it was delivered, was rejected, or would be retried.")
   static void test(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) {
+      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) throws JsonProcessingException {
     session.output.rejectXml();
     session.requireRunningCluster("integration test");
     Integration integration = session.admin().configuration().integration(id);
@@ -110,16 +115,24 @@ public final class IntegrationCommand extends ClusterChangeCommand {
     if (secrets.problem().isPresent()) {
       throw UNAVAILABLE.exception("Cannot use integration '%s': %s", id, secrets.problem().get());
     }
-    try (IntegrationLink link = new IntegrationLink(resolved, CamelComponentLoader.loader())) {
-      link.open();
-      link.send(text, new ObjectMapper().writeValueAsString(event));
-    } catch (IOException e) {
-      Throwable cause = Throwables.getRootCause(e);
-      String detail = secrets.redact(String.valueOf(cause.getMessage()));
-      throw UNAVAILABLE.exception(
-          "Failed to send to integration '%s': %s%s",
-          id, e.getMessage(), detail.equals(e.getMessage()) ? "" : " (" + detail + ")");
+    DeliveryResult result;
+    try (Sender sender = new Sender(() -> resolved)) {
+      String json = new ObjectMapper().writeValueAsString(event);
+      result = sender.send(new OutgoingEvent(text, OutgoingEvent.Severity.NOTICE, json));
     }
-    session.output.show(event, "Sent a test event to integration " + id);
+    if (result.outcome() != DeliveryOutcome.DELIVERED) {
+      throw UNAVAILABLE.exception(
+          "Failed to send to integration '%s' (result: %s): %s",
+          id, result.outcome(), secrets.redact(describe(result)));
+    }
+    session.output.show(event, "Sent a test event to integration " + id + " (result: delivered)");
+  }
+
+  /** Adds the message of the client library, which the status omits. */
+  private static String describe(DeliveryResult result) {
+    String detail = result.cause() == null ? null : Throwables.getRootCause(result.cause()).getMessage();
+    return detail == null || detail.equals(result.reason())
+        ? result.reason()
+        : result.reason() + " (" + detail.strip() + ")";
   }
 }

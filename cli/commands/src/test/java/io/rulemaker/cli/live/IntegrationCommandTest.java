@@ -1,5 +1,12 @@
 package io.rulemaker.cli.live;
 
+import java.nio.charset.StandardCharsets;
+import io.rulemaker.node.https.Metrics;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.cib.integration.DeliveryOutcome;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.admin.status.IntegrationReport;
+import io.rulemaker.admin.status.ConnectionState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,7 +34,7 @@ class IntegrationCommandTest extends LiveConnectionTest {
     for (String command : commands) {
       assertEquals(0, run(command.split(" ")), command + ": " + errors);
     }
-    assertEquals(8, Integration.of(cluster.cib).size());
+    assertEquals(10, Integration.of(cluster.cib).size());
   }
 
   @Test
@@ -46,6 +53,49 @@ class IntegrationCommandTest extends LiveConnectionTest {
     assertTrue(errors.contains("'port'"), errors);
     assertEquals(64, run("integration", "add", "a", "pigeon"));
     assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "events=all"));
+  }
+
+  @Test
+  void listStatusAndMetricsShowResultAndConnection() throws IOException {
+    run("integration", "add", "--receive", "rack", "mqtt", "server=b", "topic=t");
+    run("integration", "list");
+    assertTrue(output.contains("state unknown"), output);
+    IntegrationReport.Result last = new IntegrationReport.Result(DeliveryOutcome.REJECTED, "not JSON", 0);
+    IntegrationReport report =
+        new IntegrationReport(ConnectionState.DISCONNECTED, "timed out", last, 0, IntegrationReport.Totals.NONE.plus(last));
+    NodeState.of(cluster.cib, "n1").setAttribute("integration-rack", report.text(), true, null);
+
+    String summary = "disconnected; last result: rejected; 0 delivered, 0 retried, 1 rejected";
+    run("integration", "list");
+    assertTrue(output.contains("FAILING: timed out") && output.contains(summary), output);
+    run("status");
+    assertTrue(output.contains("rack is failing: timed out") && output.contains(summary), output);
+    run("integration", "list", "--json");
+    assertTrue(output.contains("\"disconnected\"") && output.contains("\"outcome\""), output);
+    String metrics = new String(new Metrics(StatusView.of(cluster.state()), 0, List.of()).text(), StandardCharsets.UTF_8);
+    for (String sample :
+        List.of(
+            "connection{integration=\"rack\",state=\"disconnected\"} 1",
+            "last_result{integration=\"rack\",result=\"rejected\"} 1",
+            "deliveries_total{integration=\"rack\",node=\"n1\",result=\"rejected\"} 1",
+            "failing{integration=\"rack\"} 1")) {
+      assertTrue(metrics.contains("rulemaker_integration_" + sample), metrics);
+    }
+  }
+
+  @Test
+  void rejectsAuthorityThatWouldNotBeUsed() {
+    for (String parameters :
+        List.of(
+            "webhook url=http://x.org/",
+            "mqtt server=x topic=t",
+            "syslog server=x",
+            "kafka brokers=x topic=t security.protocol=PLAINTEXT")) {
+      assertEquals(64, run(("integration add a " + parameters + " ca={secret:ca}").split(" ")));
+      assertTrue(errors.contains("ca requires TLS"), errors);
+    }
+    assertEquals(64, run("integration", "add", "a", "webhook", "url=https://x.org", "ca=/ca.pem"));
+    assertTrue(errors.contains("{secret:NAME}"), errors);
   }
 
   @Test

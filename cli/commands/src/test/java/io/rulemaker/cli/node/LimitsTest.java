@@ -168,7 +168,7 @@ class LimitsTest {
     Element cib = CibDocument.empty();
     cib.child("status").add("node_state", "a").set("uname", "a");
     Integration feed = new Integration("feed", Integration.Kind.WEBHOOK, true, Map.of());
-    return IncomingMessageMapper.read(feed, message, cib).size();
+    return IncomingMessageMapper.read(feed, message, cib, host -> List.of()).changes().size();
   }
 
   private static InputStream paddedFile(int bytes) throws IOException {

@@ -73,6 +73,7 @@ public final class StatusDocuments {
     state.notes().forEach(json.putArray("notes")::add);
     json.set("voting", MAPPER.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
+    json.set("integrations", MAPPER.valueToTree(IntegrationStates.of(state, cluster.now)));
     ArrayNode releases = json.putArray("releases");
     ClusterReleases.of(state)
         .all()

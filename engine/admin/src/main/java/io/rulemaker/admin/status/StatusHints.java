@@ -37,9 +37,9 @@ record StatusHints(Reply.State state, Cluster cluster) {
     brokerHint().ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
     hints.addAll(failedDeviceHints());
-    IntegrationStates.problems(state.cib())
-        .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
-
+    IntegrationStates.of(state, cluster.now).stream()
+        .filter(each -> !each.problem().isEmpty())
+        .forEach(each -> hints.add("Integration " + each.id() + " is failing: " + each.problem()));
     return hints;
   }
 

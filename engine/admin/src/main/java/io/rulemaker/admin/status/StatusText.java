@@ -70,6 +70,11 @@ public record StatusText(
     List<String> waiting =
         WaitingAction.of(state, cluster).stream().map(WaitingAction::message).toList();
     section("Waiting Actions", HealthVerdict.abridged(waiting), out);
+    List<String> integrations =
+        IntegrationStates.of(state, cluster.now).stream()
+            .map(each -> each.id() + ": " + each.summary())
+            .toList();
+    section("Integrations", integrations, out);
     section("Action Required", hints, out);
     fencings(state.fencings(), out);
     if (notes) {

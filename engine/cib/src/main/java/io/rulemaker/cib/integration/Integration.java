@@ -26,6 +26,9 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** The version of the JSON format of outgoing events. */
   public static final int EVENT_FORMAT = 1;
 
+  /** The parameter with the certificate authorities to trust instead of the public ones. */
+  public static final String AUTHORITY = "ca";
+
   private static final String TAG = "integration";
   private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,39}";
   private static final String EVENTS = "events";
@@ -99,6 +102,9 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     Set<String> known = new TreeSet<>(required);
     known.addAll(receives ? MAPPING : Set.of(EVENTS));
     known.addAll(kind.optional);
+    if (!receives || kind != Kind.WEBHOOK) {
+      known.add(AUTHORITY);
+    }
     for (String name : parameters.keySet()) {
       if (!known.contains(name)) {
         return Optional.of(
@@ -126,6 +132,11 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** Returns the value of a parameter, or {@code absent} if it is not set. */
   public String get(String name, String absent) {
     return parameters.getOrDefault(name, absent);
+  }
+
+  /** Returns whether the integration names the certificate authority of its peer. */
+  public boolean hasAuthority() {
+    return parameters.containsKey(AUTHORITY);
   }
 
   /** Returns a copy with other parameters. */

@@ -15,14 +15,15 @@ public final class IntegrationCredentials {
   private static final String TRUSTED_CERTIFICATES = "ssl.truststore.certificates";
 
   /**
-   * The parameters that determine who can obtain the credentials. Kafka's trust settings count as
-   * part of the address, because weaker ones let another host pose as the broker.
+   * The parameters that determine who can obtain the credentials. The trust settings count as
+   * part of the address, because weaker ones let another host pose as the peer.
    */
   private static final Set<String> ADDRESSES =
       Set.of(
           "url",
           "server",
           "brokers",
+          Integration.AUTHORITY,
           "security.protocol",
           "sasl.mechanism",
           "ssl.endpoint.identification.algorithm",
@@ -85,8 +86,8 @@ public final class IntegrationCredentials {
   private static List<String> credentials(Element integration) {
     List<String> credentials = new ArrayList<>(values(integration, CREDENTIALS));
     for (Element pair : integration.children("nvpair")) {
-      if (TRUSTED_CERTIFICATES.equals(pair.get("name"))) {
-        continue; // They are never sent, and the client needs them to verify the broker.
+      if (TRUSTED_CERTIFICATES.equals(pair.get("name")) || Integration.AUTHORITY.equals(pair.get("name"))) {
+        continue; // They are never sent, and the client needs them to verify the peer.
       }
       EMBEDDED
           .matcher(pair.get("value", ""))

@@ -59,11 +59,40 @@ record ParameterCheck(Integration integration) {
                 + ": it must not contain '{{', or start with '#WORD:' or 'RAW('");
       }
     }
-    return missingTls().map(remedy -> "a password or token requires TLS: use " + remedy);
+    return missingTls()
+        .map(remedy -> "a password or token requires TLS: use " + remedy)
+        .or(this::unusedAuthority);
+  }
+
+  /** Returns an error if the connection would not be verified with the given authority. */
+  private Optional<String> unusedAuthority() {
+    if (!integration.hasAuthority()) {
+      return Optional.empty();
+    }
+    if (has("ssl.truststore.certificates") || has("ssl.truststore.type")) {
+      return Optional.of("ca replaces the parameters ssl.truststore.*: remove them");
+    }
+    String remedy =
+        switch (integration.kind()) {
+          case WEBHOOK -> differs("url", "https://.*") ? "an https:// URL" : null;
+          case MQTT -> differs("server", "(ssl|wss)://.*") ? "server=ssl://HOST:PORT" : null;
+          case SYSLOG -> differs("server", "tls://.*") ? "server=tls://HOST:PORT" : null;
+          case KAFKA ->
+              differs("security.protocol", "(?i)|SSL|SASL_SSL")
+                  ? "security.protocol=SSL or SASL_SSL"
+                  : null;
+          case MAIL -> null; // The mail client requires STARTTLS when it connects.
+        };
+    return Optional.ofNullable(remedy).map(text -> "ca requires TLS: use " + text);
   }
 
   /** Returns the format of a parameter, or null if any text is valid. */
   private Format format(String name) {
+    if (name.equals(Integration.AUTHORITY)) {
+      return new Format(
+          "(?s).*-----BEGIN CERTIFICATE-----.*",
+          "certificates in PEM format, or {secret:NAME} for a file in /etc/rulemaker/secrets");
+    }
     return switch (integration.kind().text() + " " + name) {
       case "webhook url" ->
           new Format(
@@ -82,7 +111,7 @@ record ParameterCheck(Integration integration) {
               "HOST[:PORT], optionally after tcp://, ssl://, ws:// or wss://");
       case "mqtt topic" -> new Format("[^?\\p{Cc}]+", "a topic without '?'");
       case "mail server" -> new Format("(smtps?://)?" + ADDRESS, "[smtps://]HOST[:PORT]");
-      case "syslog server" -> new Format(ADDRESS, "HOST[:PORT]");
+      case "syslog server" -> new Format("((udp|tcp|tls)://)?" + ADDRESS, "HOST[:PORT], optionally after udp://, tcp:// or tls://");
       default -> null;
     };
   }
@@ -111,9 +140,12 @@ record ParameterCheck(Integration integration) {
   }
 
   private boolean isExposed(String name, String encrypted) {
-    return !SecretReference.occursIn(integration.get(name, ""))
-        && !matches(name, encrypted)
-        && !matches(name, LOOPBACK);
+    return differs(name, encrypted) && !matches(name, LOOPBACK);
+  }
+
+  /** Returns whether a value is known not to match. A secret is checked once it is resolved. */
+  private boolean differs(String name, String pattern) {
+    return !SecretReference.occursIn(integration.get(name, "")) && !matches(name, pattern);
   }
 
   private boolean hasRemoteBroker() {

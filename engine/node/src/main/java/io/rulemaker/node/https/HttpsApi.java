@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.admin.common.AdminException;
 import static io.rulemaker.node.https.UserRole.OPERATOR;
 import static io.rulemaker.node.https.UserRole.SENDER;
 import static io.rulemaker.node.https.UserRole.VIEWER;
@@ -27,7 +28,7 @@ import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
-import io.rulemaker.node.integration.IncomingMessageMapper;
+import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
@@ -45,7 +46,8 @@ record HttpsApi(
     Analyzer analyzer,
     StateCache cache,
     LongSupplier certificateExpiresAtMs,
-    Supplier<List<QueueStatistics>> queues) {
+    Supplier<List<QueueStatistics>> queues,
+ MessageInbox inbox) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -142,9 +144,8 @@ record HttpsApi(
   /** Converts a message from an external system to node attributes. */
   private void receiveEvents(Exchange http) throws IOException {
     String name = http.pathParameter("name");
-    Element cib = cache.state().cib();
     Integration integration =
-        Integration.of(cib).stream()
+        Integration.of(cache.state().cib()).stream()
             .filter(each -> each.receives() && each.id().equals(name))
             .findFirst()
             .orElse(null);
@@ -153,21 +154,24 @@ record HttpsApi(
           NOT_FOUND_404,
           "Unknown integration; run 'rulemaker integration add --receive " + name + " webhook'.");
     }
-    List<AttributeChanged> changes;
-    try {
-      changes =
-          http.readBody(
-              body -> IncomingMessageMapper.read(integration, new String(body, UTF_8), cib));
-    } catch (IllegalArgumentException e) {
-      throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
-    }
+    LiveConnection unrestricted = member.forUser(null).connection();
     // The sender role alone authorizes setting these attributes, so no ACL is needed.
-    LiveConnection connection =
-        http.user().role() == SENDER ? member.forUser(null).connection() : connection(http.user());
-    Caller sender = new Caller(http.user().name(), Caller.Role.OPERATOR);
-    new Admin(connection, sender)
-        .apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
-    http.sendJson(Map.of("attributesSet", changes.size()));
+    Admin sender =
+        new Admin(
+            http.user().role() == SENDER ? unrestricted : connection(http.user()),
+            new Caller(http.user().name(), Caller.Role.OPERATOR));
+    MessageInbox.Receipt receipt =
+        http.readBody(body -> inbox.receive(integration, new String(body, UTF_8), unrestricted, sender));
+    if (receipt.result().cause() instanceof AdminException failure) {
+      throw failure;
+    } else if (!receipt.accepted()) {
+      throw new HttpError(BAD_REQUEST_400, receipt.result().reason());
+    }
+    ObjectNode response = Exchange.JSON.createObjectNode().put("attributesSet", receipt.attributesSet());
+    if (!receipt.result().reason().isEmpty()) {
+      response.put("warning", receipt.result().reason());
+    }
+    http.sendJson(response);
   }
 
   /** Serves a command of a remote {@link Admin}, in the format of the local socket. */

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.common.DaemonThread;
@@ -51,8 +52,9 @@ public final class HttpsService implements AutoCloseable {
   private final TaskTimer timers;
   private final Set<InetAddress> members;
   private final Supplier<List<QueueStatistics>> queues;
+  private final MessageInbox inbox;
 
-  private Server server;
+  private volatile Server server;
   private TaskTimer.Timer next;
   private String lastFailure = "";
   private boolean closed;
@@ -75,7 +77,8 @@ public final class HttpsService implements AutoCloseable {
       Analyzer analyzer,
       TaskTimer timers,
       Set<InetAddress> members,
-      Supplier<List<QueueStatistics>> queues) {
+      Supplier<List<QueueStatistics>> queues,
+ MessageInbox inbox) {
     this.settings = settings;
     this.console = console;
     this.node = node;
@@ -84,6 +87,13 @@ public final class HttpsService implements AutoCloseable {
     this.timers = timers;
     this.members = members;
     this.queues = queues;
+    this.inbox = inbox;
+  }
+
+  /** Returns whether the server accepts connections. Does not wait for a start in progress. */
+  boolean isListening() {
+    Server current = server;
+    return current != null && current.isStarted();
   }
 
   /** Starts the server, retrying periodically if it cannot start now. */
@@ -147,7 +157,7 @@ public final class HttpsService implements AutoCloseable {
     Router router = new Router(new Authentication(console, sessions, logins));
     sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
-    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues).addRoutes(router);
+    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues, inbox).addRoutes(router);
 
     ConnectionDeadlines deadlines = new ConnectionDeadlines(router, members, timeouts);
     jetty.setHandler(deadlines);

@@ -22,7 +22,7 @@ public final class HttpsSwitch implements AutoCloseable {
   private final Function<HttpsSettings, HttpsService> services;
 
   private int port = ConsoleSettings.DISABLED;
-  private HttpsService service;
+  private volatile HttpsService service;
   private boolean closed;
 
   public HttpsSwitch(
@@ -48,6 +48,12 @@ public final class HttpsSwitch implements AutoCloseable {
       service = services.apply(host.withDefaultPort(port));
       service.start(this::createMissingCertificate);
     }
+  }
+
+  /** Returns whether the server accepts connections, without blocking. */
+  public boolean isListening() {
+    HttpsService current = service;
+    return current != null && current.isListening();
   }
 
   private void createMissingCertificate() throws IOException {

@@ -58,7 +58,7 @@ public final class Metrics {
   private final List<Metric> metrics = new ArrayList<>();
 
   /** The samples of a metric, keyed by their labels so that no series is reported twice. */
-  private record Metric(String name, String help, boolean isCounter, Map<Labels, Double> samples) {
+  record Metric(String name, String help, boolean isCounter, Map<Labels, Double> samples) {
     /** Sets a sample, with labels given as alternating names and values. */
     void value(double value, String... labels) {
       samples.put(Labels.of(labels), value);
@@ -104,6 +104,7 @@ public final class Metrics {
     nearMisses();
     releases();
     queues(queues);
+    IntegrationMetrics.add(this, state, cluster.now);
     gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
         .value(certificateExpiresAtMs / 1000.0);
   }
@@ -119,11 +120,11 @@ public final class Metrics {
     return out.toByteArray();
   }
 
-  private Metric gauge(String name, String help) {
+  Metric gauge(String name, String help) {
     return register(name, help, /* isCounter= */ false);
   }
 
-  private Metric counter(String name, String help) {
+  Metric counter(String name, String help) {
     return register(name, help, /* isCounter= */ true);
   }
 

@@ -1,34 +1,68 @@
 package io.rulemaker.node.integration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.hash.Hashing;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.transport.WireFormat;
+import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Converts messages from an external system into transient node attributes, which policies and
+ * Converts a message from an external system into transient node attributes, which policies and
  * location rules can match. Attribute names are prefixed with the integration name, so they cannot
  * collide with the cluster's own attributes, such as {@code standby}.
  */
-public record IncomingMessageMapper(Integration integration, Collection<String> nodes) {
-
+public final class IncomingMessageMapper {
   /** The maximum number of attributes that one integration can set on one node. */
   private static final int MAX_ATTRIBUTES = 100;
 
-  private static final String NAME = "[A-Za-z0-9_.:-]{1,200}";
+  private static final int MAX_NAME_LENGTH = 200;
+  private static final String NAME = "[A-Za-z0-9_.:-]{1," + MAX_NAME_LENGTH + "}";
+
+  private final Integration integration;
+  private final Element cib;
+  private final NodeMatcher nodes;
+  private final FiringAlerts alerts;
+  private final Map<String, Set<String>> namesByNode = new HashMap<>();
+
+  /**
+   * The effect of a message.
+   *
+   * @param changes the attributes, and the private records of {@link FiringAlerts}
+   * @param skipped why each invalid alert was left out
+   * @param fromAlerts whether the attributes were computed from the firing alerts
+   */
+  public record Mapped(List<AttributeChanged> changes, List<String> skipped, boolean fromAlerts) {
+    /** Returns the changes that rules can see. */
+    public List<AttributeChanged> attributes() {
+      return changes.stream().filter(change -> !change.forAgents()).toList();
+    }
+  }
+
+  private IncomingMessageMapper(
+      Integration integration, Element cib, Function<String, List<InetAddress>> resolver) {
+    this.integration = integration;
+    this.cib = cib;
+    this.nodes = new NodeMatcher(cib, resolver);
+    this.alerts = new FiringAlerts(cib);
+  }
 
   /**
    * Parses a message. It is either a Prometheus Alertmanager notification, or an object or list of
@@ -36,9 +70,14 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
    * names override how each field is obtained.
    *
    * @param cib the current CIB
+   * @param resolver returns the addresses of a node's host name
    * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
-  public static List<AttributeChanged> read(Integration integration, String message, Element cib) {
+  public static Mapped read(
+      Integration integration,
+      String message,
+      Element cib,
+      Function<String, List<InetAddress>> resolver) {
     if (message.length() > Limit.INTEGRATION_MESSAGE.max()) {
       throw new IllegalArgumentException(Limit.INTEGRATION_MESSAGE.refusal());
     }
@@ -49,67 +88,101 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
       throw new IllegalArgumentException(
           "the message is not valid JSON: " + e.getOriginalMessage(), e);
     }
-    IncomingMessageMapper incoming = new IncomingMessageMapper(integration, nodes(cib));
+    IncomingMessageMapper incoming = new IncomingMessageMapper(integration, cib, resolver);
+    return json.path("alerts").isArray()
+        ? incoming.notification(json.path("alerts"))
+        : incoming.plain(json.isArray() ? json : List.of(json));
+  }
+
+  /** Converts the valid alerts. Alertmanager would not repeat a notification that is refused. */
+  private Mapped notification(JsonNode list) {
     List<AttributeChanged> changes = new ArrayList<>();
-    if (json.path("alerts").isArray()) {
-      json.get("alerts").forEach(alert -> incoming.alert(alert).ifPresent(changes::add));
-    } else if (json.isArray()) {
-      json.forEach(each -> changes.add(incoming.plain(each)));
-    } else {
-      changes.add(incoming.plain(json));
-    }
-    incoming.requireWithinQuota(changes, cib);
-    return changes;
-  }
-
-  private static List<String> nodes(Element cib) {
-    return NodeState.all(cib).stream().map(NodeState::name).toList();
-  }
-
-  private void requireWithinQuota(List<AttributeChanged> changes, Element cib) {
-    if (changes.size() > Limit.INTEGRATION_CHANGES.max()) {
-      throw new IllegalArgumentException(Limit.INTEGRATION_CHANGES.refusal());
-    }
-    Map<String, Set<String>> names = new HashMap<>();
-    for (AttributeChanged change : changes) {
-      Set<String> onNode = names.computeIfAbsent(change.node(), node -> attributeNames(cib, node));
-      if (change.value() == null) {
-        onNode.remove(change.name());
-      } else if (onNode.add(change.name()) && onNode.size() > MAX_ATTRIBUTES) {
-        throw new IllegalArgumentException(
-            "integration '%s' may set at most %d attributes on node '%s'; remove some first"
-                .formatted(integration.id(), MAX_ATTRIBUTES, change.node()));
+    List<String> skipped = new ArrayList<>();
+    List<FiringAlerts.Alert> affected = new ArrayList<>();
+    for (JsonNode alert : list) {
+      try {
+        if ("resolved".equals(alert.path("status").asText())) {
+          for (FiringAlerts.Alert each : resolved(alert)) {
+            changes.add(alerts.resolve(each));
+            affected.add(each);
+          }
+        } else {
+          Optional<FiringAlerts.Alert> firing = identity(alert);
+          if (firing.isPresent()) {
+            changes.add(fire(firing.get(), alert.path("labels").path("severity").asText("firing")));
+            affected.add(firing.get());
+          }
+        }
+      } catch (IllegalArgumentException e) {
+        skipped.add(String.valueOf(e.getMessage()));
       }
+      requireWithinLimit(changes.size());
     }
+    affected.stream()
+        .map(each -> alerts.attribute(each.node(), each.attribute()))
+        .distinct()
+        .forEach(changes::add);
+    return new Mapped(changes, skipped, !changes.isEmpty());
   }
 
-  /** Returns the names of the attributes that this integration has set on a node. */
-  private Set<String> attributeNames(Element cib, String node) {
-    return NodeState.of(cib, node).allAttributes().stream()
-        .map(NodeState.Attribute::name)
-        .filter(name -> name.startsWith(integration.id() + "-"))
-        .collect(Collectors.toCollection(HashSet::new));
+  private AttributeChanged fire(FiringAlerts.Alert alert, String severity) {
+    requireValidValue(alert.attribute(), severity);
+    reserve(alert.node(), alert.attribute());
+    return alerts.fire(alert, severity);
   }
 
-  /**
-   * Converts an alert to an attribute change: sets the attribute if the alert is firing, and
-   * removes it if resolved. Returns empty if the host is not a cluster node.
-   */
-  private Optional<AttributeChanged> alert(JsonNode alert) {
+  /** Prefers the records, because the address of a node may no longer resolve as it did. */
+  private List<FiringAlerts.Alert> resolved(JsonNode alert) {
+    String key = key(alert);
+    List<FiringAlerts.Alert> recorded = alerts.matching(each -> each.key().equals(key));
+    return recorded.isEmpty() ? identity(alert).stream().toList() : recorded;
+  }
+
+  /** Identifies an alert; empty if its host is not a cluster node. */
+  private Optional<FiringAlerts.Alert> identity(JsonNode alert) {
     JsonNode labels = alert.path("labels");
-    boolean resolved = "resolved".equals(alert.path("status").asText());
-    String value = labels.path("severity").asText("firing");
-    return node(labels.path("node").asText(labels.path("instance").asText()))
-        .map(node -> change(node, labels.path("alertname").asText(), resolved ? null : value));
+    String name = labels.path("alertname").asText().replaceAll("[^A-Za-z0-9_.:-]", "_");
+    String shortened = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+    return nodes
+        .node(labels.path("node").asText(labels.path("instance").asText()))
+        .map(node -> new FiringAlerts.Alert(node, attributeName(shortened), key(alert)));
   }
 
-  private AttributeChanged plain(JsonNode json) {
-    String host = field(json, "node");
-    String node = node(host).orElse(null);
-    if (node == null) {
-      throw new IllegalArgumentException("unknown node '" + host + "'; expected one of " + nodes);
+  /** Alertmanager identifies an alert by all of its labels, which its fingerprint stands for. */
+  private String key(JsonNode alert) {
+    Map<String, JsonNode> labels = new TreeMap<>();
+    alert.path("labels").properties().forEach(each -> labels.put(each.getKey(), each.getValue()));
+    String fingerprint = alert.path("fingerprint").asText();
+    String identity = integration.id() + " " + (fingerprint.isEmpty() ? labels : fingerprint);
+    return Hashing.sha256().hashString(identity, UTF_8).toString().substring(0, 16);
+  }
+
+  private Mapped plain(Iterable<JsonNode> objects) {
+    List<AttributeChanged> changes = new ArrayList<>();
+    int count = 0;
+    for (JsonNode json : objects) {
+      requireWithinLimit(++count);
+      String host = Objects.requireNonNullElse(field(json, "node"), "");
+      String node = nodes.node(host).orElse(null);
+      if (node == null) {
+        throw new IllegalArgumentException(
+            "unknown node '" + host + "'; expected one of " + nodes.nodes());
+      }
+      String name = attributeName(Objects.requireNonNullElse(field(json, "name"), ""));
+      String value = field(json, "value");
+      if (value == null) {
+        namesOn(node).remove(name);
+        // This is the remedy for an alert whose resolution was never sent.
+        alerts
+            .matching(each -> each.node().equals(node) && each.attribute().equals(name))
+            .forEach(each -> changes.add(alerts.resolve(each)));
+      } else {
+        requireValidValue(name, value);
+        reserve(node, name);
+      }
+      changes.add(new AttributeChanged(node, name, value));
     }
-    return change(node, field(json, "name"), field(json, "value"));
+    return new Mapped(changes, List.of(), false);
   }
 
   /**
@@ -117,7 +190,7 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
    * the field's name overrides the lookup: it is a JSON pointer if it starts with a slash, and a
    * literal value otherwise.
    */
-  private String field(JsonNode json, String name) {
+  private @Nullable String field(JsonNode json, String name) {
     String mapped = integration.get(name, "/" + name);
     if (!mapped.startsWith("/")) {
       return mapped;
@@ -126,26 +199,47 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     return found.isMissingNode() || found.isNull() ? null : found.asText();
   }
 
-  private AttributeChanged change(String node, String name, String value) {
-    if (name == null || !name.matches(NAME)) {
+  private String attributeName(String name) {
+    if (!name.matches(NAME)) {
       throw new IllegalArgumentException(
           "invalid attribute name '" + name + "': use letters, digits, _ . : -");
     }
-    if (value != null && value.length() > Limit.INTEGRATION_VALUE.max()) {
-      throw new IllegalArgumentException("'" + name + "': " + Limit.INTEGRATION_VALUE.refusal());
-    }
-    if (value != null && value.chars().anyMatch(Character::isISOControl)) {
-      throw new IllegalArgumentException("the value of '" + name + "' has a control character");
-    }
-    return new AttributeChanged(node, integration.id() + "-" + name, value);
+    return integration.id() + "-" + name;
   }
 
-  /** Returns the cluster node for an address, which may include a domain and a port. */
-  private Optional<String> node(String address) {
-    String host = address == null ? "" : address.replaceFirst(":\\d+$", "");
-    String shortName = host.replaceFirst("\\..*", "");
-    return nodes.contains(host)
-        ? Optional.of(host)
-        : nodes.stream().filter(shortName::equals).findFirst();
+  private static void requireValidValue(String name, String value) {
+    if (value.length() > Limit.INTEGRATION_VALUE.max()) {
+      throw new IllegalArgumentException("'" + name + "': " + Limit.INTEGRATION_VALUE.refusal());
+    }
+    if (value.chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException("the value of '" + name + "' has a control character");
+    }
+  }
+
+  private static void requireWithinLimit(int changes) {
+    if (changes > Limit.INTEGRATION_CHANGES.max()) {
+      throw new IllegalArgumentException(Limit.INTEGRATION_CHANGES.refusal());
+    }
+  }
+
+  /** Counts an attribute against the quota of its node. */
+  private void reserve(String node, String name) {
+    Set<String> names = namesOn(node);
+    if (!names.contains(name) && names.size() >= MAX_ATTRIBUTES) {
+      throw new IllegalArgumentException(
+          "integration '%s' may set at most %d attributes on node '%s'; remove some first"
+              .formatted(integration.id(), MAX_ATTRIBUTES, node));
+    }
+    names.add(name);
+  }
+
+  /** Returns the names of the attributes that this integration has set on a node. */
+  private Set<String> namesOn(String node) {
+    return namesByNode.computeIfAbsent(
+        node,
+        any ->
+            NodeState.of(cib, node)
+                .attributeNames(integration.id() + "-")
+                .collect(Collectors.toCollection(HashSet::new)));
   }
 }

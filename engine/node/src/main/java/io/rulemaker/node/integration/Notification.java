@@ -1,8 +1,13 @@
 package io.rulemaker.node.integration;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import org.jspecify.annotations.Nullable;
+import io.rulemaker.transport.integration.OutgoingEvent;
+import io.rulemaker.transport.integration.OutgoingEvent.Severity;
+import java.util.Objects;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.admin.status.Progress;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Recording.Decided;
 import io.rulemaker.controller.report.Cause;
@@ -17,19 +22,24 @@ import java.util.function.Function;
 /**
  * An event in the form sent to external systems.
  *
- * @param position its position in the event sequence
+ * @param position its position in the event sequence; null for an incident
+ * @param incident a key that orders the reports of incidents; empty for other events
  * @param kind one of {@link Integration#KINDS}
  * @param subject a one-line summary
  * @param json the payload, without the causes
- * @param decided the decision that it reports, without the graph; null if it is not a decision
+ * @param decided the decision that it reports, without the graph; null if it is not a decision, or was read from a file
  */
 record Notification(
-    Progress position, String kind, String subject, ObjectNode json, Decided decided) {
+    @Nullable EventPosition position, String incident, String kind, Severity severity, String subject, ObjectNode json, @JsonIgnore @Nullable Decided decided) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
+  Notification {
+    Stream.of(incident, kind, severity, subject, json).forEach(Objects::requireNonNull);
+  }
+
   /** Creates a notification for a cluster event or decision. */
-  static Notification of(String cluster, Progress position, TimelineEvent event, Decided decided) {
-    String id = position.term() + "-" + position.line() + "-" + position.index();
+  static Notification of(String cluster, EventPosition position, TimelineEvent event, @Nullable Decided decided) {
+    String id = position.term() + "-" + position.step() + "-" + position.index();
     String kind = event.kind().name().toLowerCase(Locale.ROOT);
     ObjectNode json = json(cluster, id, kind, event.atMs(), event.text());
     if (!event.subject().isEmpty()) {
@@ -39,7 +49,15 @@ record Notification(
     if (!event.details().isEmpty() && event.kind() != Timeline.Kind.FAILURE) {
       json.set("details", MAPPER.valueToTree(event.details()));
     }
-    return new Notification(position, kind, subject(cluster, event.text()), json, decided);
+    return new Notification(position, "", kind, severity(event.kind()), subject(cluster, event.text()), json, decided);
+  }
+
+  private static Severity severity(Timeline.Kind kind) {
+    return switch (kind) {
+      case FAILURE -> Severity.ERROR;
+      case DECISION -> Severity.INFORMATIONAL;
+      default -> Severity.NOTICE;
+    };
   }
 
   /**
@@ -51,11 +69,27 @@ record Notification(
     json.put("subject", incident.subject());
     json.set("incident", MAPPER.valueToTree(incident));
     return new Notification(
-        new Progress(0, 0, 0, incident.ongoing() ? incident.id() : incident.id() + "."),
+        null,
+        incident.ongoing() ? incident.id() : incident.id() + ".",
         "incident",
+        incident.ongoing() ? Severity.CRITICAL : Severity.WARNING,
         subject(cluster, "incident: " + incident.summary()),
         json,
         null);
+  }
+
+  /** Returns the ID that the receiver sees. */
+  String id() {
+    return json.path("id").asText();
+  }
+
+  /** Returns whether another notification reports the same. */
+  boolean isSameAs(Notification other) {
+    return Objects.equals(position, other.position) && incident.equals(other.incident);
+  }
+
+  OutgoingEvent outgoing(Function<Decided, List<Cause>> causes) {
+    return new OutgoingEvent(subject, severity, json(causes));
   }
 
   /** Returns the full payload, including a decision's causes, which are slow to compute. */

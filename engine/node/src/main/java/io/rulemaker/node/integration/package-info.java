@@ -1,2 +1,5 @@
 /** Sends cluster events to external systems and receives messages from them. */
+@NullMarked
 package io.rulemaker.node.integration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -32,7 +33,7 @@ class HttpsBodyFuzzer {
   void integrationMessage(byte[] data) {
     Integration integration = new Integration("a", Integration.Kind.WEBHOOK, true, Map.of());
     try {
-      IncomingMessageMapper.read(integration, new String(data, UTF_8), CIB);
+      IncomingMessageMapper.read(integration, new String(data, UTF_8), CIB, host -> List.of());
     } catch (IllegalArgumentException rejected) {
       // The server responds with status 400.
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.node.integration.MessageInbox;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.analysis.Analyzer;
@@ -45,7 +46,7 @@ class HttpsSwitchTest {
                     Analyzer.IN_PROCESS,
                     timer,
                     Set.of(),
-                    List::of))) {
+                    List::of, new MessageInbox(host -> List.of(), (integration, result) -> {})))) {
       https.reconcile();
       Files.delete(obstacle);
       Files.createDirectory(obstacle);

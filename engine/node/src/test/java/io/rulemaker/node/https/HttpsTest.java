@@ -1,5 +1,8 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.node.integration.MessageInbox;
+import io.rulemaker.transport.integration.DeliveryResult;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.QueueStatistics;
@@ -49,6 +52,7 @@ abstract class HttpsTest {
 
   @TempDir Path directory;
   final FakeCluster cluster = new FakeCluster();
+  final List<DeliveryResult> received = new CopyOnWriteArrayList<>();
   HttpsService service;
 
   /** The task that the service scheduled most recently. It runs only when a test invokes it. */
@@ -103,7 +107,8 @@ abstract class HttpsTest {
               return () -> {};
             },
             Set.of(),
-            () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)));
+            () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)),
+ new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)));
     // With a stopped clock, failed logins do not expire while a slow test counts them.
     service.start(timeouts, new LoginRateLimiter(() -> 0));
   }

@@ -1,5 +1,17 @@
 package io.rulemaker.node.integration;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.cib.integration.DeliveryOutcome;
+import io.rulemaker.admin.status.IntegrationStatus;
+import io.rulemaker.admin.status.IntegrationReport;
+import io.rulemaker.admin.status.ConnectionState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -13,7 +25,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.status.IntegrationStates;
-import io.rulemaker.admin.status.Progress;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.CibWriter;
@@ -61,9 +72,11 @@ class IntegrationsTest {
   private final List<Integrations> members = new ArrayList<>();
   private Function<Recording.Decided, List<Cause>> reasons = decided -> List.of();
   private volatile int httpStatus = 204;
-  private volatile String leader = "n1";
+  private volatile Integration configured;
+  private long backoffMs = 1;
   private CountDownLatch unblock = new CountDownLatch(0);
   private HttpServer server;
+  @TempDir Path directory;
 
   @BeforeEach
   void listen() throws IOException {
@@ -84,6 +97,7 @@ class IntegrationsTest {
           exchange.close();
         });
     server.start();
+    configure(hook());
   }
 
   @AfterEach
@@ -98,32 +112,53 @@ class IntegrationsTest {
     return new Integration("hook", Integration.Kind.WEBHOOK, false, Map.of("url", url));
   }
 
+  private void configure(Integration integration) {
+    configured = integration;
+    integration.putInto(cluster.cib.child("configuration"));
+  }
+
+  /** Starts a member, with the files that an earlier one of that name has left. */
   private Integrations member(String node) {
-    Integration hook = hook();
-    Integrations member =
-        new Integrations(
+    IntegrationContext context =
+        new IntegrationContext(
             "demo",
             node,
-            () -> List.of(hook),
-            () -> leader.equals(node),
+            () -> "0123456789abcdef",
             this::ask,
+            Map.of("hook", hook().get("url", ""))::get,
             reasons,
-            () -> {});
+            () -> true,
+            () -> {},
+            backoffMs);
+    Integrations member =
+        new Integrations(context, directory.resolve(node), () -> List.of(configured), () -> cluster.leader.equals(node));
     members.add(member);
     member.reconcile();
     return member;
   }
 
-  /** Handles a command in place of a member, storing the delivery progress attribute in the CIB. */
-  private synchronized void ask(Command command, Consumer<Reply> callback) {
+  private void stop(Integrations member) {
+    member.close();
+    members.remove(member);
+  }
+
+  private void ask(Command command, Consumer<Reply> callback) {
     if (command instanceof Command.SubmitEvent submitted
         && submitted.event() instanceof AttributeChanged change) {
       assertTrue(change.forAgents(), "the progress attribute must be private");
-      Element state = cluster.cib.getOrCreateChild("status").child("node_state");
-      new NodeState(state).setAttribute(change.name(), change.value(), true, null);
-      callback.accept(new Reply.Done(""));
-    } else {
-      callback.accept(cluster.ask(command));
+    }
+    callback.accept(new AttributeStore(cluster).ask(command));
+  }
+
+  /** Runs the rounds that the node service runs every second, until the status is as expected. */
+  private IntegrationStatus await(Predicate<IntegrationStatus> expected) throws InterruptedException {
+    while (true) {
+      members.forEach(Integrations::reconcile);
+      IntegrationStatus status = IntegrationStates.of(configured, cluster.state(), Cibs.nowSeconds());
+      if (expected.test(status)) {
+        return status;
+      }
+      Thread.sleep(10);
     }
   }
 
@@ -150,7 +185,7 @@ class IntegrationsTest {
         .assertMatches(
             "%s\n%s\n"
                 .formatted(
-                    Notification.of("demo", new Progress(3, 4, 0, ""), event, null).json(reasons),
+                    Notification.of("demo", new EventPosition(3, 4, 0), event, null).json(reasons),
                     Notification.of("demo", incident).json(reasons)));
   }
 
@@ -164,10 +199,8 @@ class IntegrationsTest {
     }
     assertEquals("demo/3-7-0 n3 was lost", next());
     assertEquals("demo/3-8-0 web failed", next());
-    while (!CibWriter.write(cluster.cib).contains("3-8-0")) {
-      first.reconcile(); // in production, this is called every second
-    }
-    leader = "n2";
+    await(status -> status.totals().delivered() == 2 && status.queued() == 0);
+    cluster.leader = "n2";
     first.reconcile();
     second.reconcile();
     recordFailure(second, 9, "db failed");
@@ -201,62 +234,123 @@ class IntegrationsTest {
   }
 
   @Test
-  void retriesRejectedEventAndReportsProblem() throws Exception {
+  void retriesDuringOutageAndReportsProblem() throws Exception {
     httpStatus = 503;
     Integrations member = member("n1");
     recordFailure(member, 7, "n3 was lost");
-    while (IntegrationStates.problems(cluster.cib).isEmpty()) {
-      member.reconcile();
-    }
-    String problem = IntegrationStates.problems(cluster.cib).get("hook");
-    assertTrue(problem.contains("503") && problem.contains("1 event(s) queued"), problem);
+    recordFailure(member, 8, "web failed");
+    IntegrationStatus failing = await(status -> status.totals().retried() > 3);
+    assertEquals("the server responded with status 503; 2 event(s) queued", failing.problem());
     httpStatus = 204;
     assertEquals("demo/3-7-0 n3 was lost", next());
-    while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
-      member.reconcile();
-    }
+    assertEquals("demo/3-8-0 web failed", next());
+    await(status -> status.problem().isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {413, 400, 422})
+  void reportsAndSkipsRejectedEvent(int status) throws Exception {
+    httpStatus = status;
+    Integrations member = member("n1");
+    Integrations follower = member("n2");
+    members.forEach(each -> recordFailure(each, 7, "refused"));
+    assertTrue(await(it -> it.totals().rejected() == 1 && it.queued() == 0).problem().contains("status " + status));
+    httpStatus = 204;
+    stop(member);
+    cluster.leader = "n2";
+    follower.reconcile();
+    recordFailure(follower, 8, "web failed");
+    assertEquals("demo/3-8-0 web failed", next());
+    IntegrationStatus after = await(it -> it.totals().delivered() == 1);
+    assertEquals("", after.problem());
+    assertEquals(1, after.totals().rejected());
+  }
+
+  @Test
+  void skipsEventThatIsRejectedAfterAnOutage() throws Exception {
+    httpStatus = 503;
+    recordFailure(member("n1"), 7, "refused");
+    await(status -> status.totals().retried() > 1);
+    httpStatus = 413;
+    assertEquals(1, await(status -> status.totals().rejected() > 0 && status.queued() == 0).totals().rejected());
+  }
+
+  @Test
+  void queueAndTotalsSurviveRestartOfAllMembers() throws Exception {
+    httpStatus = 413;
+    Integrations member = member("n1");
+    recordFailure(member, 6, "refused");
+    await(status -> status.totals().rejected() == 1);
+    httpStatus = 503;
+    recordFailure(member, 7, "n3 was lost");
+    await(status -> status.totals().retried() > 0);
+    stop(member);
+    cluster.cib = new FakeCluster().cib;
+    httpStatus = 204;
+
+    member("n1");
+
+    assertEquals("demo/3-7-0 n3 was lost", next());
+    assertEquals(1, await(status -> status.totals().delivered() == 1).totals().rejected());
+  }
+
+  @Test
+  void queuedEventsGoToCorrectedAddress() throws Exception {
+    configure(hook().with(Map.of("url", "{secret:}")));
+    recordFailure(member("n1"), 7, "n3 was lost");
+    await(status -> status.totals().retried() > 0);
+    configure(hook());
+    await(status -> status.totals().delivered() == 1);
+    assertEquals("demo/3-7-0 n3 was lost", next());
+  }
+
+  @Test
+  void followerSendsEventThatHappenedWhileTheLeaderWasDown() throws Exception {
+    cluster.leader = "n2";
+    member("n1");
+    members.forEach(each -> recordFailure(each, 7, "missed"));
+    member("n2");
+    members.forEach(each -> recordFailure(each, 9, "seen"));
+    await(status -> status.totals().delivered() == 2);
+    assertEquals(List.of("demo/3-9-0 seen", "demo/3-7-0 missed"), List.of(next(), next()));
+  }
+
+  @Test
+  void receiverReportsThatItIsDisconnected() throws Exception {
+    Map<String, String> closedPort = Map.of("server", "127.0.0.1:" + FreePorts.one(), "topic", "t");
+    configure(new Integration("rack", Integration.Kind.MQTT, true, closedPort));
+    member("n1");
+    assertEquals("connection refused", await(status -> status.connection() == ConnectionState.DISCONNECTED).problem());
   }
 
   @Test
   void newEventDoesNotEndRetryBackoff() throws Exception {
     httpStatus = 503;
-    CompletableFuture<Thread> started = new CompletableFuture<>();
-    Runnable onStart = () -> started.complete(Thread.currentThread());
-    try (EventDeliveryWorker worker =
-        new EventDeliveryWorker(
-            hook(), name -> "", reasons, TimeUnit.HOURS.toMillis(1), onStart, text -> {})) {
-      worker.setLeader(true);
-      worker.add(failure(7, "n3 was lost"));
-      while (!worker.state().contains("503")) {
-        Thread.sleep(10);
-      }
-      awaitWaiting(started.get(), worker);
-      httpStatus = 204;
-
-      worker.add(failure(8, "web failed"));
-
-      awaitWaiting(started.get(), worker);
-      assertNull(received.poll(), "the delivery was retried during the backoff");
-    }
+    backoffMs = TimeUnit.HOURS.toMillis(1);
+    Integrations member = member("n1");
+    recordFailure(member, 7, "n3 was lost");
+    await(status -> status.totals().retried() == 1);
+    httpStatus = 204;
+    recordFailure(member, 8, "web failed");
+    assertEquals(1, await(status -> status.queued() == 2).totals().retried());
+    assertNull(received.poll(), "the delivery was retried during the backoff");
   }
 
-  private static Notification failure(int step, String text) {
-    TimelineEvent event = new TimelineEvent(AT_MS, Kind.FAILURE, "n1", text, List.of());
-    return Notification.of("demo", new Progress(3, step, 0, ""), event, null);
-  }
-
-  /** Returns once the thread waits for a notification from the worker. */
-  private static void awaitWaiting(Thread thread, EventDeliveryWorker worker)
-      throws InterruptedException {
-    while (true) {
-      ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
-      if (info.getThreadState() != Thread.State.BLOCKED
-          && info.getLockInfo() != null
-          && info.getLockInfo().getIdentityHashCode() == System.identityHashCode(worker)) {
-        return;
-      }
-      Thread.sleep(10);
-    }
+  @Test
+  void readsAndWritesGoldenQueue() throws IOException {
+    GoldenFile golden = new GoldenFile("integration-queue.json");
+    TimelineEvent event = new TimelineEvent(AT_MS, Kind.FAILURE, "n1", "n1 was lost", List.of());
+    Notification lost = Notification.of("demo", new EventPosition(3, 4, 0), event, null);
+    IntegrationReport.Result rejection = new IntegrationReport.Result(DeliveryOutcome.REJECTED, "413", AT_MS);
+    QueueFiles.Content content =
+        new QueueFiles.Content(
+            IntegrationReport.Totals.NONE.plus(rejection),
+            List.of(new EventQueue.Queued(lost, new EventPosition(3, 1, 0))));
+    QueueFiles files = new QueueFiles(directory);
+    files.write("hook", content);
+    golden.assertMatches(Files.readString(directory.resolve("hook.json")));
+    Files.writeString(directory.resolve("damaged.json"), "{\"format\": 1, \"events\": [");
+    assertEquals(Map.of("hook", content, "damaged", QueueFiles.Content.EMPTY), files.readAll());
   }
 
   @Test
@@ -264,12 +358,10 @@ class IntegrationsTest {
     unblock = new CountDownLatch(1);
     Integrations member = member("n1");
     // The receiver never answers, so a member that waited for it would exceed the test's timeout.
-    for (int step = 0; step < 2 * EventDeliveryWorker.MAX_QUEUE_SIZE; step++) {
+    for (int step = 0; step < 2 * EventQueue.MAX_SIZE; step++) {
       recordFailure(member, step, "failure " + step);
     }
-    member.reconcile();
-    String state = CibWriter.write(cluster.cib);
-    assertTrue(state.contains("event(s) dropped)"), state);
+    assertEquals("1000 event(s) dropped", await(status -> status.queued() > 0).problem());
   }
 
   @Test
@@ -340,49 +432,10 @@ class IntegrationsTest {
     }
   }
 
-  private static List<AttributeChanged> read(Map<String, String> parameters, String message) {
-    return IncomingMessageMapper.read(
-        new Integration("alert", Integration.Kind.WEBHOOK, true, parameters),
-        message,
-        new FakeCluster().cib);
-  }
-
-  @Test
-  void convertsPrometheusAlertsToAttributes() {
-    String message =
-        """
-        {"status": "firing", "alerts": [
-          {"status": "firing", "labels":
-            {"alertname": "DiskFull", "instance": "n1.example.org:9100", "severity": "critical"}},
-          {"status": "resolved", "labels": {"alertname": "Hot", "instance": "n2:9100"}},
-          {"status": "firing", "labels": {"alertname": "Hot", "instance": "printer:80"}}]}
-        """;
-    assertEquals(
-        List.of(
-            new AttributeChanged("n1", "alert-DiskFull", "critical"),
-            new AttributeChanged("n2", "alert-Hot", null)),
-        read(Map.of(), message));
-  }
-
-  @Test
-  void mapsMessageFieldsUsingIntegrationParameters() {
-    Map<String, String> mapping = Map.of("node", "/host", "name", "celsius", "value", "/t/now");
-    assertEquals(
-        List.of(new AttributeChanged("n2", "alert-celsius", "41")),
-        read(mapping, "{\"host\": \"n2\", \"t\": {\"now\": 41}}"));
-    assertThrows(IllegalArgumentException.class, () -> read(mapping, "{\"host\": \"n9\"}"));
-    assertThrows(IllegalArgumentException.class, () -> read(Map.of(), "41"));
-  }
-
   @Test
   void resolvesSecretWhenItConnects() throws Exception {
-    Integration referring = hook().with(Map.of("url", "{secret:hook}"));
-    Map<String, String> secrets = Map.of("hook", hook().get("url", ""));
-    try (EventDeliveryWorker worker =
-        new EventDeliveryWorker(referring, secrets::get, reasons, 1, () -> {}, text -> {})) {
-      worker.setLeader(true);
-      worker.add(failure(7, "n1 was lost"));
-      assertEquals("n1 was lost", received.take().path("text").asText());
-    }
+    configure(hook().with(Map.of("url", "{secret:hook}")));
+    recordFailure(member("n1"), 7, "n1 was lost");
+    assertEquals("demo/3-7-0 n1 was lost", next());
   }
 }

@@ -1,16 +1,15 @@
 package io.rulemaker.transport.integration;
 
+import io.rulemaker.cib.integration.DeliveryOutcome;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.integration.Integration.Kind;
-import io.rulemaker.fixtures.FreePorts;
-import io.rulemaker.transport.kafka.SharedBroker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,41 +20,26 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Verifies that events are delivered to a real receiver of each kind. */
+/** Tests the senders against servers in this process. Each {@link PeerTest} uses a real one. */
 @Timeout(60)
-class IntegrationLinkTest {
+class SenderTest {
   private static final String JSON = "{\"text\":\"n1 was lost\"}";
-
-  private static final Path MOSQUITTO = Path.of("/usr/sbin/mosquitto");
 
   private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
-  private static IntegrationLink link(Kind kind, boolean receives, Map<String, String> parameters) {
-    Integration integration = new Integration("one", kind, receives, parameters);
+  private static DeliveryResult send(Kind kind, Map<String, String> parameters) {
+    Integration integration = new Integration("one", kind, false, parameters);
     assertEquals("", integration.problem().orElse(""));
-    return new IntegrationLink(integration, CamelComponentLoader.loader());
-  }
-
-  private static void send(Kind kind, Map<String, String> parameters) throws IOException {
-    try (IntegrationLink link = link(kind, false, parameters)) {
-      link.open();
-      link.send("n1 was lost", JSON);
+    try (Sender sender = new Sender(() -> integration)) {
+      return sender.send(new OutgoingEvent("n1 was lost", OutgoingEvent.Severity.NOTICE, JSON));
     }
   }
 
@@ -112,7 +96,7 @@ class IntegrationLinkTest {
     server.start();
     try {
       Map<String, String> parameters = Map.of("url", url(server), "token", "t0p");
-      assertThrows(IOException.class, () -> send(Kind.WEBHOOK, parameters), received::toString);
+      assertEquals(DeliveryOutcome.RETRY, send(Kind.WEBHOOK, parameters).outcome());
     } finally {
       server.stop(0);
       other.stop(0);
@@ -125,10 +109,9 @@ class IntegrationLinkTest {
     HttpServer server = webServer(500);
     try {
       String url = url(server);
-      IOException error =
-          assertThrows(IOException.class, () -> send(Kind.WEBHOOK, Map.of("url", url)));
-      assertTrue(error.getMessage().contains("500"), error.getMessage());
-      assertFalse(error.getMessage().contains("key="), error.getMessage());
+      DeliveryResult error = send(Kind.WEBHOOK, Map.of("url", url));
+      assertTrue(error.reason().contains("500"), error.reason());
+      assertFalse(error.reason().contains("key="), error.reason());
     } finally {
       server.stop(0);
     }
@@ -193,66 +176,40 @@ class IntegrationLinkTest {
     }
   }
 
-  private void assertRoundTrip(Kind kind, Map<String, String> parameters) throws Exception {
-    try (IntegrationLink in = link(kind, true, parameters)) {
-      in.open(received::add);
-      String reported = null;
-      while (reported == null) { // Resend until the consumer has subscribed.
-        send(kind, parameters);
-        reported = received.poll(1, TimeUnit.SECONDS);
-      }
-      assertEquals(JSON, reported);
-    }
-  }
-
-  @Test
-  @Tag("system")
-  @Timeout(300) // This includes the start of the broker.
-  void sendsAndReceivesThroughKafkaTopic() throws Exception {
-    String brokers = SharedBroker.get().address();
-    createTopic(brokers, "events");
-    assertRoundTrip(Kind.KAFKA, Map.of("brokers", brokers, "topic", "events"));
-  }
-
-  /** Creates a topic and waits until the broker serves it, or the first send could fail. */
-  private static void createTopic(String brokers, String topic) throws Exception {
-    Map<String, Object> config = Map.of("bootstrap.servers", brokers);
-    try (Admin admin = Admin.create(config);
-        var consumer =
-            new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-      admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
-      consumer.endOffsets(List.of(new TopicPartition(topic, 0)));
-    }
-  }
-
-  @Test
-  @Tag("system")
-  void sendsAndReceivesThroughMqttTopic() throws Exception {
-    assumeTrue(Files.isExecutable(MOSQUITTO), MOSQUITTO + " is not installed");
-    int port = FreePorts.one();
-    Process broker =
-        new ProcessBuilder(MOSQUITTO.toString(), "-p", String.valueOf(port))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+  @ParameterizedTest
+  @CsvSource({
+    "200, DELIVERED", "202, DELIVERED", "400, REJECTED", "403, REJECTED", "404, REJECTED", "413, REJECTED",
+    "422, REJECTED", "401, RETRY", "408, RETRY", "429, RETRY", "500, RETRY", "503, RETRY"
+  })
+  void classifiesStatusOfWebhook(int status, DeliveryOutcome outcome) throws Exception {
+    HttpServer server = webServer(status);
     try {
-      awaitPort(port);
-      assertRoundTrip(
-          Kind.MQTT, Map.of("server", "127.0.0.1:" + port, "topic", "plant/cluster events"));
+      assertEquals(outcome, send(Kind.WEBHOOK, Map.of("url", url(server))).outcome());
     } finally {
-      broker.destroyForcibly().waitFor();
+      server.stop(0);
     }
   }
 
-  private static void awaitPort(int port) throws InterruptedException {
-    while (true) {
-      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        assertTrue(socket.isConnected());
-        return;
-      } catch (IOException e) {
-        Thread.sleep(50); // The broker is not listening yet.
-      }
+  @Test
+  void sendsUserOfWebhookUrlAsBasicAuthentication() throws Exception {
+    HttpServer server = webServer(204);
+    try {
+      send(Kind.WEBHOOK, Map.of("url", url(server).replace("://", "://u:a+%40@")));
+    } finally {
+      server.stop(0);
     }
+    assertTrue(received.take().contains(" Basic dTphK0A= "));
+  }
+
+  @Test
+  void doesNotSendKafkaPasswordWithoutVerifyingTheHost() {
+    Map<String, String> parameters =
+        Map.of(
+            "brokers", "127.0.0.1:9", "topic", "t", "security.protocol", "SASL_SSL",
+            "sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required;",
+            "ssl.endpoint.identification.algorithm", "");
+    String reason = send(Kind.KAFKA, parameters).reason();
+    assertTrue(reason.contains("host name is verified"), reason);
   }
 
   @Test
@@ -263,10 +220,10 @@ class IntegrationLinkTest {
       Map<String, String> parameters =
           Map.of("server", address, "from", "a@b", "to", "c@d", "user", "u", "password", "s3cret");
 
-      IOException error = assertThrows(IOException.class, () -> send(Kind.MAIL, parameters));
+      DeliveryResult error = send(Kind.MAIL, parameters);
 
       assertFalse(received.take().contains("AUTH"));
-      assertTrue(error.getMessage().contains("STARTTLS"), error.getMessage());
+      assertTrue(error.reason().contains("STARTTLS"), error.reason());
     }
   }
 
@@ -286,7 +243,7 @@ class IntegrationLinkTest {
   void doesNotLeakSecretsThroughClientLibraryErrors() {
     Map<String, String> parameters =
         Map.of("brokers", "127.0.0.1:9", "topic", "t", "max.request.size", "hunter2");
-    IOException error = assertThrows(IOException.class, () -> send(Kind.KAFKA, parameters));
-    assertFalse(error.getMessage().contains("hunter2"), error.getMessage());
+    DeliveryResult error = send(Kind.KAFKA, parameters);
+    assertFalse(error.reason().contains("hunter2"), error.reason());
   }
 }
