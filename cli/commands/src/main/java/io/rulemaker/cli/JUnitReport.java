@@ -1,19 +1,18 @@
 package io.rulemaker.cli;
 
-import java.io.StringWriter;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamWriter;
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.scenarios.replay.ReplayPrinter;
 import io.rulemaker.scenarios.replay.ReplayResult;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 
 /** The results of scenarios, recordings and policy tests as JUnit XML. */
 final class JUnitReport {
@@ -102,7 +101,8 @@ final class JUnitReport {
 
   /** Replaces the characters that XML cannot represent, such as the escapes of colored output. */
   private static String legal(String text) {
-    return text.replaceAll("[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
+    return text.replaceAll(
+        "[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
   }
 
   static Element of(String file, String title, List<String> failures) {

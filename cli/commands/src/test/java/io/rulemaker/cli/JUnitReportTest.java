@@ -2,6 +2,7 @@ package io.rulemaker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rulemaker.cib.Element;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +18,17 @@ class JUnitReportTest {
   private String text(Element testCase, String tag) throws Exception {
     Path file = directory.resolve("report.xml");
     JUnitReport.write(file, "suite", List.of(testCase));
-    Document report = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
-    assertTrue(report.getElementsByTagName(tag).item(0).getAttributes().getNamedItem("message").getNodeValue().length() > 1);
+    Document report =
+        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
+    assertTrue(
+        report
+                .getElementsByTagName(tag)
+                .item(0)
+                .getAttributes()
+                .getNamedItem("message")
+                .getNodeValue()
+                .length()
+            > 1);
     return report.getElementsByTagName(tag).item(0).getTextContent();
   }
 
@@ -30,7 +40,8 @@ class JUnitReportTest {
 
   @Test
   void errorAndSkipHaveTheirReasonsAsText() throws Exception {
-    assertEquals("unknown key", text(JUnitReport.ofError(Path.of("a.yaml"), "unknown key"), "error"));
+    assertEquals(
+        "unknown key", text(JUnitReport.ofError(Path.of("a.yaml"), "unknown key"), "error"));
     assertEquals("filtered", text(JUnitReport.ofSkipped("a.yaml", "stays", "filtered"), "skipped"));
   }
 

@@ -1,9 +1,5 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.transport.integration.DeliveryResult;
-import io.rulemaker.transport.integration.Sender;
-import io.rulemaker.transport.integration.OutgoingEvent;
-import io.rulemaker.transport.integration.Receiver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.integration.Integration.Kind;
 import io.rulemaker.fixtures.ChildJvm;
+import io.rulemaker.transport.integration.DeliveryResult;
+import io.rulemaker.transport.integration.OutgoingEvent;
+import io.rulemaker.transport.integration.Receiver;
+import io.rulemaker.transport.integration.Sender;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Map;
@@ -32,13 +32,15 @@ class LogFormatTest {
   public static final class InvalidIntegration {
     public static void main(String[] arguments) {
       try (Sender sender = new Sender(() -> integration(false))) {
-        DeliveryResult result = sender.send(new OutgoingEvent("", OutgoingEvent.Severity.NOTICE, "{}"));
+        DeliveryResult result =
+            sender.send(new OutgoingEvent("", OutgoingEvent.Severity.NOTICE, "{}"));
         LoggerFactory.getLogger("test").warn("Cannot send: {}", result.reason());
       }
       try {
         Receiver.of(integration(true), "demo").run(null);
       } catch (Exception e) {
-        LoggerFactory.getLogger("test").warn("Cannot receive: {}", DeliveryResult.retry(e).reason());
+        LoggerFactory.getLogger("test")
+            .warn("Cannot receive: {}", DeliveryResult.retry(e).reason());
       }
       LoggerFactory.getLogger("org.apache.camel.component.kafka.KafkaProducer").warn("hunter2");
     }

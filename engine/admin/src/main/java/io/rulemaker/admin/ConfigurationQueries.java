@@ -1,18 +1,18 @@
 package io.rulemaker.admin;
 
-import io.rulemaker.admin.status.IntegrationStatus;
-import io.rulemaker.membership.Reply;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.admin.status.IntegrationStatus;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,12 @@ public final class ConfigurationQueries {
    * @param problem why the integration is currently failing; empty if it works
    */
   public record IntegrationState(
-      String id, String kind, boolean receives, Map<String, String> parameters, String problem, IntegrationStatus status) {}
+      String id,
+      String kind,
+      boolean receives,
+      Map<String, String> parameters,
+      String problem,
+      IntegrationStatus status) {}
 
   /** Returns the parts of the configuration that match {@link ConfigurationView} selectors. */
   public ConfigurationView select(List<String> selectors) {
@@ -119,7 +124,8 @@ public final class ConfigurationQueries {
               each.kind().text(),
               each.receives(),
               redacted(each.parameters()),
-status.problem(), status));
+              status.problem(),
+              status));
     }
     return states;
   }

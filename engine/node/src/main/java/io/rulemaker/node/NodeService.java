@@ -1,9 +1,7 @@
 package io.rulemaker.node;
 
-import io.rulemaker.node.integration.IntegrationContext;
-import io.rulemaker.agents.SecretStore;
-import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.Version;
@@ -49,6 +47,7 @@ import io.rulemaker.node.host.NeighborCaches;
 import io.rulemaker.node.host.RunningRelease;
 import io.rulemaker.node.https.HttpsService;
 import io.rulemaker.node.https.HttpsSwitch;
+import io.rulemaker.node.integration.IntegrationContext;
 import io.rulemaker.node.integration.Integrations;
 import io.rulemaker.node.request.AccessGate;
 import io.rulemaker.node.request.ClientRequestRouter;
@@ -72,6 +71,7 @@ import io.rulemaker.node.upgrade.UpgradeDriver;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.DiskHealth;
 import io.rulemaker.scheduler.config.LossDetection;
+import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.jgroups.Addresses;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -298,7 +298,7 @@ public final class NodeService {
                     httpsTimers,
                     config.hosts(),
                     network.link::queues,
- integrations.inbox()));
+                    integrations.inbox()));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog =
         new NodeWatchdog(

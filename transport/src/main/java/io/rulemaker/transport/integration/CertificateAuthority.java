@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rulemaker.cib.integration.Integration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,7 +15,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The certificates that an integration trusts: those of its parameter {@code ca}, if it has one. */
+/**
+ * The certificates that an integration trusts: those of its parameter {@code ca}, if it has one.
+ */
 final class CertificateAuthority {
   private static final String INVALID = "invalid ca: expected certificates in PEM format";
 
@@ -50,7 +53,8 @@ final class CertificateAuthority {
     byte[] pem = integration.get(Integration.AUTHORITY, "").getBytes(UTF_8);
     try {
       Collection<? extends Certificate> found =
-          CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem));
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem));
       if (found.isEmpty()) {
         throw new IntegrationException(INVALID);
       }

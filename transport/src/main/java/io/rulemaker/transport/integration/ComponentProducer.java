@@ -1,6 +1,8 @@
 package io.rulemaker.transport.integration;
 
+import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,8 +30,8 @@ final class ComponentProducer implements AutoCloseable {
     }
   }
 
-  private static Endpoint start(DefaultCamelContext context, String uri, Map<String, Object> options)
-      throws Exception {
+  private static Endpoint start(
+      DefaultCamelContext context, String uri, Map<String, Object> options) throws Exception {
     context.start();
     String scheme = uri.substring(0, uri.indexOf(':'));
     Component component = context.getComponent(scheme);
@@ -37,7 +39,7 @@ final class ComponentProducer implements AutoCloseable {
       throw new IntegrationException(
           "component '" + scheme + "' is missing from the integrations directory");
     }
-    Endpoint endpoint = component.createEndpoint(uri, new HashMap<>(options));
+    Endpoint endpoint = Objects.requireNonNull(component.createEndpoint(uri, new HashMap<>(options)));
     context.addService(endpoint);
     return endpoint;
   }

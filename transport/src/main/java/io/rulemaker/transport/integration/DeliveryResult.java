@@ -19,7 +19,8 @@ public record DeliveryResult(DeliveryOutcome outcome, String reason, @Nullable T
 
   public DeliveryResult {
     // The reason for rejecting an incoming message quotes parts of that message.
-    reason = Ascii.truncate(reason, MAX_REASON_LENGTH, "...").replaceAll("[\\p{Cc}\\p{Cs}\\p{Cn}]", "?");
+    reason =
+        Ascii.truncate(reason, MAX_REASON_LENGTH, "...").replaceAll("[\\p{Cc}\\p{Cs}\\p{Cn}]", "?");
   }
 
   /** Returns the result for a destination that accepts no messages at present. */

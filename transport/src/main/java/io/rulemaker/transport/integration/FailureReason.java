@@ -1,11 +1,11 @@
 package io.rulemaker.transport.integration;
 
-import java.security.cert.CertPathBuilderException;
 import com.google.common.base.Throwables;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import javax.net.ssl.SSLException;
@@ -28,7 +28,8 @@ final class FailureReason {
     }
     Throwable root = chain.get(chain.size() - 1);
     String type = root.getClass().getSimpleName();
-    if (contains(chain, CertificateException.class) || contains(chain, CertPathBuilderException.class)) {
+    if (contains(chain, CertificateException.class)
+        || contains(chain, CertPathBuilderException.class)) {
       return "the server's certificate is not trusted or not valid for its name; for a private"
           + " certificate authority, set the parameter 'ca'";
     } else if (contains(chain, SSLException.class)) {

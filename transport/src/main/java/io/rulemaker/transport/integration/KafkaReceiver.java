@@ -28,7 +28,8 @@ record KafkaReceiver(Integration integration, String group) implements Receiver 
 
   @Override
   public void run(Listener listener) throws IntegrationException, InterruptedException {
-    List<String> topics = Splitter.on(',').omitEmptyStrings().splitToList(integration.get("topic", ""));
+    List<String> topics =
+        Splitter.on(',').omitEmptyStrings().splitToList(integration.get("topic", ""));
     KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(properties(), new StringDeserializer(), new StringDeserializer());
     try {

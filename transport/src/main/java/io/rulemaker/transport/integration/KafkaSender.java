@@ -47,7 +47,8 @@ final class KafkaSender implements Protocol {
       return Optional.of("the broker denied writing to the topic");
     } else if (failure instanceof InvalidRecordException
         || failure instanceof InvalidTopicException) {
-      return Optional.of("the broker refused the record (" + failure.getClass().getSimpleName() + ")");
+      return Optional.of(
+          "the broker refused the record (" + failure.getClass().getSimpleName() + ")");
     }
     return Optional.empty();
   }

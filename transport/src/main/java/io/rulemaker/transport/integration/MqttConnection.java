@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -93,7 +94,8 @@ final class MqttConnection implements MqttCallback, AutoCloseable {
           case MqttReturnCode.RETURN_CODE_QUOTA_EXCEEDED -> "quota exceeded, ";
           default -> "";
         };
-    return "the broker denied the %s (%sreason code 0x%02X)".formatted(request, meaning, reasonCode);
+    return "the broker denied the %s (%sreason code 0x%02X)"
+        .formatted(request, meaning, reasonCode);
   }
 
   static IntegrationException failure(String request, MqttException e) {
@@ -145,7 +147,10 @@ final class MqttConnection implements MqttCallback, AutoCloseable {
       }
     } catch (MqttException | RuntimeException e) {
       LoggerFactory.getLogger(MqttConnection.class)
-          .debug("Cannot close the connection of integration {}: {}", integration.id(), FailureReason.of(e));
+          .debug(
+              "Cannot close the connection of integration {}: {}",
+              integration.id(),
+              FailureReason.of(e));
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.hash.Hashing;
 import io.rulemaker.cib.integration.Integration;
 import java.util.concurrent.BlockingQueue;
@@ -75,7 +76,8 @@ record MqttReceiver(Integration integration, String subscriber) implements Recei
     connection.client().setManualAcks(true);
     connection.connect(options);
     MqttSubscription topic = new MqttSubscription(integration.get("topic", ""), MqttConnection.QOS);
-    int code = MqttConnection.reasonCode(MqttConnection.await(connection.client().subscribe(topic)));
+    int code =
+        MqttConnection.reasonCode(MqttConnection.await(connection.client().subscribe(topic)));
     if (MqttConnection.isRefusal(code)) {
       throw new IntegrationException(MqttConnection.refusal("subscription", code));
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rulemaker.cib.integration.Integration;
 import java.util.Objects;
 import java.util.Set;
@@ -63,7 +64,8 @@ final class MqttSender implements Protocol {
     if (connection == null || !connection.client().isConnected()) {
       close();
       connection = new MqttConnection(integration, "rulemaker-" + UUID.randomUUID(), message -> {});
-      MqttProperties broker = connection.connect(new MqttConnectionOptions()).getResponseProperties();
+      MqttProperties broker =
+          connection.connect(new MqttConnectionOptions()).getResponseProperties();
       maxPacketBytes = Objects.requireNonNullElse(broker.getMaximumPacketSize(), Long.MAX_VALUE);
     }
     return connection.client();

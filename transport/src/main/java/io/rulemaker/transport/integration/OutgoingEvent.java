@@ -1,6 +1,5 @@
 package io.rulemaker.transport.integration;
 
-
 /**
  * An event as a {@link Sender} needs it.
  *

@@ -1,6 +1,5 @@
 package io.rulemaker.transport.integration;
 
-
 /** The client side of one protocol. {@link Sender} creates it again after a temporary failure. */
 interface Protocol extends AutoCloseable {
   int CONNECT_TIMEOUT_MS = 5_000;

@@ -2,6 +2,7 @@ package io.rulemaker.transport.integration;
 
 import io.rulemaker.cib.integration.DeliveryOutcome;
 import org.apache.camel.Exchange;
+import org.apache.camel.InvalidPayloadException;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
@@ -81,8 +82,8 @@ public final class RedeliveryRoute implements AutoCloseable {
     }
   }
 
-  private static void attempt(Exchange exchange) throws Retry, Rejection {
-    Delivery delivery = exchange.getMessage().getBody(Delivery.class);
+  private static void attempt(Exchange exchange) throws Retry, Rejection, InvalidPayloadException {
+    Delivery delivery = exchange.getMessage().getMandatoryBody(Delivery.class);
     if (!delivery.isPending()) {
       return;
     }
@@ -101,9 +102,9 @@ public final class RedeliveryRoute implements AutoCloseable {
     }
   }
 
-  private static void deadLetter(Exchange exchange) {
+  private static void deadLetter(Exchange exchange) throws InvalidPayloadException {
     if (exchange.getProperty(Exchange.EXCEPTION_CAUGHT) instanceof Rejection rejection) {
-      exchange.getMessage().getBody(Delivery.class).completed(rejection.result);
+      exchange.getMessage().getMandatoryBody(Delivery.class).completed(rejection.result);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import io.rulemaker.cib.integration.Integration;
@@ -58,7 +59,9 @@ final class SyslogSender implements Protocol {
   SyslogSender(Integration integration) throws IOException, GeneralSecurityException {
     List<String> parts = Splitter.on("://").splitToList(integration.get("server", ""));
     transport =
-        parts.size() == 1 ? Transport.UDP : Transport.valueOf(parts.get(0).toUpperCase(Locale.ROOT));
+        parts.size() == 1
+            ? Transport.UDP
+            : Transport.valueOf(parts.get(0).toUpperCase(Locale.ROOT));
     server = HostAndPort.fromString(parts.get(parts.size() - 1)).withDefaultPort(transport.port);
     sockets = CertificateAuthority.sockets(integration);
   }

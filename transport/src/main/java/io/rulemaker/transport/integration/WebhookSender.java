@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +35,8 @@ final class WebhookSender implements Protocol {
     sockets = CertificateAuthority.sockets(integration);
   }
 
-  private static @Nullable String authorization(Integration integration, @Nullable String userInfo) {
+  private static @Nullable String authorization(
+      Integration integration, @Nullable String userInfo) {
     String user = integration.get("user", "");
     String token = integration.get("token", "");
     if (!user.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.fixtures.BrokerSettings;
@@ -59,7 +60,9 @@ class KafkaPeerTest extends PeerTest {
             "offsets.topic.num.partitions", "1",
             "offsets.topic.replication.factor", "1");
     Path data = Files.createDirectory(directory.resolve("broker"));
-    broker = new LocalBroker(data, System.getProperty("java.class.path"), List.of(), alone.with(settings));
+    broker =
+        new LocalBroker(
+            data, System.getProperty("java.class.path"), List.of(), alone.with(settings));
     broker.awaitStart();
     createTopics();
   }
@@ -67,8 +70,10 @@ class KafkaPeerTest extends PeerTest {
   private void createTopics() throws Exception {
     Map<String, Object> config = Map.of("bootstrap.servers", broker.address());
     try (Admin admin = Admin.create(config);
-        var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-      NewTopic events = new NewTopic("events", 1, (short) 1).configs(Map.of("max.message.bytes", "1000"));
+        var consumer =
+            new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+      NewTopic events =
+          new NewTopic("events", 1, (short) 1).configs(Map.of("max.message.bytes", "1000"));
       admin.createTopics(List.of(events, new NewTopic("denied", 1, (short) 1))).all().get();
       AclBinding othersOnly =
           new AclBinding(
@@ -103,7 +108,8 @@ class KafkaPeerTest extends PeerTest {
     assertUntrusted(send("brokers", tls, "topic", "events", "security.protocol", "SSL"));
     assertUntrusted(send("brokers", tls, "topic", "events", "ca", otherAuthority.pem()));
     assertRejected("denied", send(parameters("denied")));
-    try (RunningReceiver denied = new RunningReceiver(integration(true, parameters("denied")), "c")) {
+    try (RunningReceiver denied =
+        new RunningReceiver(integration(true, parameters("denied")), "c")) {
       denied.assertFails("denied access");
     }
     try (Sender sender = sender(parameters("events"));

@@ -2,6 +2,7 @@ package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.PeerServer;
@@ -59,13 +60,19 @@ class MailPeerTest extends PeerTest {
           server_condition = ${if eq{$auth3}{right}}
         """
             .formatted(
-                spool, ports[0], ports[1], authority.certificate(), authority.key(), offersTls ? "*" : "");
+                spool,
+                ports[0],
+                ports[1],
+                authority.certificate(),
+                authority.key(),
+                offersTls ? "*" : "");
     Path file = Files.writeString(directory.resolve("exim.conf"), configuration);
     server = new PeerServer(directory, ports[0], "/usr/sbin/exim4", "-C", file.toString(), "-bdf");
   }
 
   private static String[] mail(String address, String to, String... more) {
-    return Stream.concat(Stream.of("server", address, "from", "cluster@example.org", "to", to), Stream.of(more))
+    return Stream.concat(
+            Stream.of("server", address, "from", "cluster@example.org", "to", to), Stream.of(more))
         .toArray(String[]::new);
   }
 
@@ -96,9 +103,12 @@ class MailPeerTest extends PeerTest {
       String otherName = address.replace("127.0.0.1", "localhost");
       assertUntrusted(send(mail(address, OPS, "user", "u", "password", "right")));
       assertUntrusted(send(mail(address, OPS, "ca", otherAuthority.pem())));
-      assertUntrusted(send(mail(otherName, OPS, "user", "u", "password", "right", "ca", authority.pem())));
-      assertRetry("535", send(mail(address, OPS, "user", "u", "password", "wrong", "ca", authority.pem())));
-      assertDelivered(send(mail(address, OPS, "user", "u", "password", "right", "ca", authority.pem())));
+      assertUntrusted(
+          send(mail(otherName, OPS, "user", "u", "password", "right", "ca", authority.pem())));
+      assertRetry(
+          "535", send(mail(address, OPS, "user", "u", "password", "wrong", "ca", authority.pem())));
+      assertDelivered(
+          send(mail(address, OPS, "user", "u", "password", "right", "ca", authority.pem())));
     }
     assertUntrusted(send(mail(smtps, OPS)));
     assertEquals(2, queued().size());

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.PeerServer;
@@ -39,13 +40,21 @@ class MqttPeerTest extends PeerTest {
         certfile %s
         keyfile %s
         """
-            .formatted(setting, acl, passwords, ports[0], ports[1], authority.certificate(), authority.key());
+            .formatted(
+                setting,
+                acl,
+                passwords,
+                ports[0],
+                ports[1],
+                authority.certificate(),
+                authority.key());
     Path file = Files.writeString(directory.resolve("mosquitto.conf"), configuration);
     server = new PeerServer(directory, ports[1], "/usr/sbin/mosquitto", "-c", file.toString());
   }
 
   private RunningReceiver receiver(String clusterId) throws Exception {
-    return new RunningReceiver(integration(true, "server", tcp, "topic", TOPIC), clusterId).awaitConnected();
+    return new RunningReceiver(integration(true, "server", tcp, "topic", TOPIC), clusterId)
+        .awaitConnected();
   }
 
   @Test
@@ -106,12 +115,20 @@ class MqttPeerTest extends PeerTest {
   void trustsOnlyTheNamedAuthorityForTheRightHost() throws Exception {
     startMosquitto("");
     String[] trusting = {"server", ssl, "topic", TOPIC, "ca", authority.pem()};
-    try (RunningReceiver receiver = new RunningReceiver(integration(true, trusting), "a").awaitConnected()) {
+    try (RunningReceiver receiver =
+        new RunningReceiver(integration(true, trusting), "a").awaitConnected()) {
       assertDelivered(send(trusting));
       assertEquals(JSON, receiver.next());
     }
     assertUntrusted(send("server", ssl, "topic", TOPIC));
     assertUntrusted(send("server", ssl, "topic", TOPIC, "ca", otherAuthority.pem()));
-    assertUntrusted(send("server", ssl.replace("127.0.0.1", "localhost"), "topic", TOPIC, "ca", authority.pem()));
+    assertUntrusted(
+        send(
+            "server",
+            ssl.replace("127.0.0.1", "localhost"),
+            "topic",
+            TOPIC,
+            "ca",
+            authority.pem()));
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.integration.Integration.Kind;
@@ -98,7 +99,8 @@ abstract class PeerTest {
 
   private static void assertResult(DeliveryOutcome outcome, String reason, DeliveryResult result) {
     if (result.outcome() != outcome || !result.reason().contains(reason)) {
-      throw new AssertionError("expected " + outcome + " (" + reason + "): " + result, result.cause());
+      throw new AssertionError(
+          "expected " + outcome + " (" + reason + "): " + result, result.cause());
     }
   }
 
@@ -116,7 +118,8 @@ abstract class PeerTest {
 
   /** Waits until a file has a number of complete lines, and returns them. */
   static List<String> awaitLines(Path file, int count) throws Exception {
-    while (!Files.exists(file) || Files.readString(file).chars().filter(c -> c == '\n').count() < count) {
+    while (!Files.exists(file)
+        || Files.readString(file).chars().filter(c -> c == '\n').count() < count) {
       Thread.sleep(20);
     }
     return Files.readAllLines(file);

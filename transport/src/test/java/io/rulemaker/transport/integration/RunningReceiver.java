@@ -2,6 +2,7 @@ package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.DaemonThread;
 import java.util.concurrent.BlockingQueue;

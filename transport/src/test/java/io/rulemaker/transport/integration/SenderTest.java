@@ -1,13 +1,11 @@
 package io.rulemaker.transport.integration;
 
-import io.rulemaker.cib.integration.DeliveryOutcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.integration.Integration.Kind;
 import java.io.BufferedReader;
@@ -27,6 +25,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the senders against servers in this process. Each {@link PeerTest} uses a real one. */
 @Timeout(60)
@@ -178,7 +178,8 @@ class SenderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "200, DELIVERED", "202, DELIVERED", "400, REJECTED", "403, REJECTED", "404, REJECTED", "413, REJECTED",
+    "200, DELIVERED", "202, DELIVERED", "400, REJECTED", "403, REJECTED", "404, REJECTED",
+        "413, REJECTED",
     "422, REJECTED", "401, RETRY", "408, RETRY", "429, RETRY", "500, RETRY", "503, RETRY"
   })
   void classifiesStatusOfWebhook(int status, DeliveryOutcome outcome) throws Exception {
@@ -205,9 +206,16 @@ class SenderTest {
   void doesNotSendKafkaPasswordWithoutVerifyingTheHost() {
     Map<String, String> parameters =
         Map.of(
-            "brokers", "127.0.0.1:9", "topic", "t", "security.protocol", "SASL_SSL",
-            "sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required;",
-            "ssl.endpoint.identification.algorithm", "");
+            "brokers",
+            "127.0.0.1:9",
+            "topic",
+            "t",
+            "security.protocol",
+            "SASL_SSL",
+            "sasl.jaas.config",
+            "org.apache.kafka.common.security.plain.PlainLoginModule required;",
+            "ssl.endpoint.identification.algorithm",
+            "");
     String reason = send(Kind.KAFKA, parameters).reason();
     assertTrue(reason.contains("host name is verified"), reason);
   }

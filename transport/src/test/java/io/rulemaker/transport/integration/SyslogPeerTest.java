@@ -2,6 +2,7 @@ package io.rulemaker.transport.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -44,9 +45,17 @@ class SyslogPeerTest extends PeerTest {
         if $app-name == "rulemaker" then action(type="omfile" file="%1$s/messages" template="line")
         """
             .formatted(
-                directory, authority.file(), authority.certificate(), authority.key(), port, tlsPort, clientAuthentication);
+                directory,
+                authority.file(),
+                authority.certificate(),
+                authority.key(),
+                port,
+                tlsPort,
+                clientAuthentication);
     Path file = Files.writeString(directory.resolve("rsyslog.conf"), configuration);
-    server = new PeerServer(directory, tlsPort, "/usr/sbin/rsyslogd", "-n", "-iNONE", "-f", file.toString());
+    server =
+        new PeerServer(
+            directory, tlsPort, "/usr/sbin/rsyslogd", "-n", "-iNONE", "-f", file.toString());
   }
 
   private List<String> messages(int count) throws Exception {
@@ -63,7 +72,9 @@ class SyslogPeerTest extends PeerTest {
     try (Sender sender = sender("server", scheme + "127.0.0.1:" + port)) {
       assertDelivered(sender.send(EVENT));
       assertEquals(List.of("daemon.err " + JSON), messages(1));
-      assertDelivered(sender.send(new OutgoingEvent("", OutgoingEvent.Severity.INFORMATIONAL, large.toString())));
+      assertDelivered(
+          sender.send(
+              new OutgoingEvent("", OutgoingEvent.Severity.INFORMATIONAL, large.toString())));
     }
     String[] line = messages(2).get(1).split(" ", 2);
     JsonNode logged = new ObjectMapper().readTree(line[1]);

@@ -2,6 +2,7 @@ package io.rulemaker.transport.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.PeerServer;
@@ -42,7 +43,9 @@ class WebhookPeerTest extends PeerTest {
         """
             .formatted(directory, ports[0], ports[1], authority.certificate(), authority.key());
     Path file = Files.writeString(directory.resolve("nginx.conf"), configuration);
-    server = new PeerServer(directory, ports[1], "/usr/sbin/nginx", "-e", "stderr", "-c", file.toString());
+    server =
+        new PeerServer(
+            directory, ports[1], "/usr/sbin/nginx", "-e", "stderr", "-c", file.toString());
   }
 
   @Test
@@ -66,7 +69,8 @@ class WebhookPeerTest extends PeerTest {
   void trustsOnlyTheNamedAuthorityForTheRightHost() throws Exception {
     String url = https + "/private";
     assertDelivered(send("url", url, "token", "right", "ca", authority.pem()));
-    assertDelivered(send("url", url, "token", "right", "ca", otherAuthority.pem() + authority.pem()));
+    assertDelivered(
+        send("url", url, "token", "right", "ca", otherAuthority.pem() + authority.pem()));
     assertRetry("401", send("url", url, "token", "wrong", "ca", authority.pem()));
     assertUntrusted(send("url", url, "token", "right"));
     assertUntrusted(send("url", url, "ca", otherAuthority.pem()));

@@ -1,22 +1,21 @@
 package io.rulemaker.cli.live;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import io.rulemaker.cib.integration.DeliveryOutcome;
-import io.rulemaker.transport.integration.DeliveryResult;
-import io.rulemaker.transport.integration.Sender;
-import io.rulemaker.transport.integration.OutgoingEvent;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import static io.rulemaker.cib.integration.Integration.EVENT_FORMAT;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Throwables;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
+import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
-import java.io.IOException;
+import io.rulemaker.transport.integration.DeliveryResult;
+import io.rulemaker.transport.integration.OutgoingEvent;
+import io.rulemaker.transport.integration.Sender;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,8 @@ public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "list",
-      description = "List the integrations with their connection states and delivery results. Secrets are hidden.")
+      description =
+          "List the integrations with their connection states and delivery results. Secrets are hidden.")
   static void list(@Mixin LiveSession session) {
     List<IntegrationState> all = session.admin().configuration().integrations();
     session.output.list(all, IntegrationCommand::line, "integrations", "integration");
@@ -88,7 +88,14 @@ public final class IntegrationCommand extends ClusterChangeCommand {
   private static String line(IntegrationState state) {
     String direction = state.receives() ? ", receives " : " ";
     String problem = state.problem().isEmpty() ? "" : " FAILING: " + state.problem();
-    return state.id() + ": " + state.kind() + direction + state.parameters() + problem + "\n  " + state.status().summary();
+    return state.id()
+        + ": "
+        + state.kind()
+        + direction
+        + state.parameters()
+        + problem
+        + "\n  "
+        + state.status().summary();
   }
 
   @Command(
@@ -97,7 +104,8 @@ public final class IntegrationCommand extends ClusterChangeCommand {
           "Send a test event through an integration, from this machine, and report whether it was delivered, was rejected, or would be retried.")
   static void test(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) throws JsonProcessingException {
+      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id)
+      throws JsonProcessingException {
     session.output.rejectXml();
     session.requireRunningCluster("integration test");
     Integration integration = session.admin().configuration().integration(id);
@@ -130,7 +138,8 @@ public final class IntegrationCommand extends ClusterChangeCommand {
 
   /** Adds the message of the client library, which the status omits. */
   private static String describe(DeliveryResult result) {
-    String detail = result.cause() == null ? null : Throwables.getRootCause(result.cause()).getMessage();
+    String detail =
+        result.cause() == null ? null : Throwables.getRootCause(result.cause()).getMessage();
     return detail == null || detail.equals(result.reason())
         ? result.reason()
         : result.reason() + " (" + detail.strip() + ")";

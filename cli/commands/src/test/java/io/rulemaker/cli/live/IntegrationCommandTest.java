@@ -1,19 +1,19 @@
 package io.rulemaker.cli.live;
 
-import java.nio.charset.StandardCharsets;
-import io.rulemaker.node.https.Metrics;
-import io.rulemaker.controller.status.NodeState;
-import io.rulemaker.cib.integration.DeliveryOutcome;
-import io.rulemaker.admin.status.StatusView;
-import io.rulemaker.admin.status.IntegrationReport;
-import io.rulemaker.admin.status.ConnectionState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.status.ConnectionState;
+import io.rulemaker.admin.status.IntegrationReport;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.node.https.Metrics;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,9 +60,15 @@ class IntegrationCommandTest extends LiveConnectionTest {
     run("integration", "add", "--receive", "rack", "mqtt", "server=b", "topic=t");
     run("integration", "list");
     assertTrue(output.contains("state unknown"), output);
-    IntegrationReport.Result last = new IntegrationReport.Result(DeliveryOutcome.REJECTED, "not JSON", 0);
+    IntegrationReport.Result last =
+        new IntegrationReport.Result(DeliveryOutcome.REJECTED, "not JSON", 0);
     IntegrationReport report =
-        new IntegrationReport(ConnectionState.DISCONNECTED, "timed out", last, 0, IntegrationReport.Totals.NONE.plus(last));
+        new IntegrationReport(
+            ConnectionState.DISCONNECTED,
+            "timed out",
+            last,
+            0,
+            IntegrationReport.Totals.NONE.plus(last));
     NodeState.of(cluster.cib, "n1").setAttribute("integration-rack", report.text(), true, null);
 
     String summary = "disconnected; last result: rejected; 0 delivered, 0 retried, 1 rejected";
@@ -72,7 +78,10 @@ class IntegrationCommandTest extends LiveConnectionTest {
     assertTrue(output.contains("rack is failing: timed out") && output.contains(summary), output);
     run("integration", "list", "--json");
     assertTrue(output.contains("\"disconnected\"") && output.contains("\"outcome\""), output);
-    String metrics = new String(new Metrics(StatusView.of(cluster.state()), 0, List.of()).text(), StandardCharsets.UTF_8);
+    String metrics =
+        new String(
+            new Metrics(StatusView.of(cluster.state()), 0, List.of()).text(),
+            StandardCharsets.UTF_8);
     for (String sample :
         List.of(
             "connection{integration=\"rack\",state=\"disconnected\"} 1",

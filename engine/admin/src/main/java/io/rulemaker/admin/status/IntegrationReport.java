@@ -34,7 +34,8 @@ public record IntegrationReport(
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
-  public static final IntegrationReport NONE = new IntegrationReport(null, "", null, 0, Totals.NONE);
+  public static final IntegrationReport NONE =
+      new IntegrationReport(null, "", null, 0, Totals.NONE);
 
   public IntegrationReport {
     Objects.requireNonNull(connectionProblem);

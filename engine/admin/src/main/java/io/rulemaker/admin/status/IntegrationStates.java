@@ -37,7 +37,8 @@ public final class IntegrationStates {
   public static Map<String, IntegrationReport> reports(Element cib, String id) {
     Map<String, IntegrationReport> reports = new TreeMap<>();
     memberValues(cib, ATTRIBUTE_PREFIX + id)
-        .forEach((node, text) -> IntegrationReport.parse(text).ifPresent(it -> reports.put(node, it)));
+        .forEach(
+            (node, text) -> IntegrationReport.parse(text).ifPresent(it -> reports.put(node, it)));
     return reports;
   }
 

@@ -33,7 +33,8 @@ public record IntegrationStatus(
     if (connection != null && known) {
       parts.add(connection.toString());
     }
-    parts.add(!known ? "state unknown" : "last result: " + (last == null ? "none" : last.outcome()));
+    parts.add(
+        !known ? "state unknown" : "last result: " + (last == null ? "none" : last.outcome()));
     parts.add(
         "%s delivered, %s retried, %s rejected, %s dropped%s"
             .formatted(

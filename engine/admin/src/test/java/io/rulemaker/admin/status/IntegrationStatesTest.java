@@ -2,6 +2,7 @@ package io.rulemaker.admin.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.status.IntegrationReport.Result;
 import io.rulemaker.admin.status.IntegrationReport.Totals;
@@ -18,7 +19,8 @@ class IntegrationStatesTest {
   private static final long NOW_S = 1_795_000_000;
   private static final Integration PAGER =
       new Integration("one", Integration.Kind.SYSLOG, false, Map.of("server", "log"));
-  private static final Integration ALERTS = new Integration("one", Integration.Kind.WEBHOOK, true, Map.of());
+  private static final Integration ALERTS =
+      new Integration("one", Integration.Kind.WEBHOOK, true, Map.of());
 
   private final FakeCluster cluster = new FakeCluster();
 

@@ -15,8 +15,8 @@ public final class IntegrationCredentials {
   private static final String TRUSTED_CERTIFICATES = "ssl.truststore.certificates";
 
   /**
-   * The parameters that determine who can obtain the credentials. The trust settings count as
-   * part of the address, because weaker ones let another host pose as the peer.
+   * The parameters that determine who can obtain the credentials. The trust settings count as part
+   * of the address, because weaker ones let another host pose as the peer.
    */
   private static final Set<String> ADDRESSES =
       Set.of(
@@ -86,7 +86,8 @@ public final class IntegrationCredentials {
   private static List<String> credentials(Element integration) {
     List<String> credentials = new ArrayList<>(values(integration, CREDENTIALS));
     for (Element pair : integration.children("nvpair")) {
-      if (TRUSTED_CERTIFICATES.equals(pair.get("name")) || Integration.AUTHORITY.equals(pair.get("name"))) {
+      if (TRUSTED_CERTIFICATES.equals(pair.get("name"))
+          || Integration.AUTHORITY.equals(pair.get("name"))) {
         continue; // They are never sent, and the client needs them to verify the peer.
       }
       EMBEDDED

@@ -111,7 +111,10 @@ record ParameterCheck(Integration integration) {
               "HOST[:PORT], optionally after tcp://, ssl://, ws:// or wss://");
       case "mqtt topic" -> new Format("[^?\\p{Cc}]+", "a topic without '?'");
       case "mail server" -> new Format("(smtps?://)?" + ADDRESS, "[smtps://]HOST[:PORT]");
-      case "syslog server" -> new Format("((udp|tcp|tls)://)?" + ADDRESS, "HOST[:PORT], optionally after udp://, tcp:// or tls://");
+      case "syslog server" ->
+          new Format(
+              "((udp|tcp|tls)://)?" + ADDRESS,
+              "HOST[:PORT], optionally after udp://, tcp:// or tls://");
       default -> null;
     };
   }

@@ -1,6 +1,5 @@
 package io.rulemaker.node.https;
 
-import io.rulemaker.admin.common.AdminException;
 import static io.rulemaker.node.https.UserRole.OPERATOR;
 import static io.rulemaker.node.https.UserRole.SENDER;
 import static io.rulemaker.node.https.UserRole.VIEWER;
@@ -12,18 +11,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
-import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.BundledFiles;
-import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -34,7 +30,6 @@ import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -47,7 +42,7 @@ record HttpsApi(
     StateCache cache,
     LongSupplier certificateExpiresAtMs,
     Supplier<List<QueueStatistics>> queues,
- MessageInbox inbox) {
+    MessageInbox inbox) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -161,13 +156,15 @@ record HttpsApi(
             http.user().role() == SENDER ? unrestricted : connection(http.user()),
             new Caller(http.user().name(), Caller.Role.OPERATOR));
     MessageInbox.Receipt receipt =
-        http.readBody(body -> inbox.receive(integration, new String(body, UTF_8), unrestricted, sender));
+        http.readBody(
+            body -> inbox.receive(integration, new String(body, UTF_8), unrestricted, sender));
     if (receipt.result().cause() instanceof AdminException failure) {
       throw failure;
     } else if (!receipt.accepted()) {
       throw new HttpError(BAD_REQUEST_400, receipt.result().reason());
     }
-    ObjectNode response = Exchange.JSON.createObjectNode().put("attributesSet", receipt.attributesSet());
+    ObjectNode response =
+        Exchange.JSON.createObjectNode().put("attributesSet", receipt.attributesSet());
     if (!receipt.result().reason().isEmpty()) {
       response.put("warning", receipt.result().reason());
     }

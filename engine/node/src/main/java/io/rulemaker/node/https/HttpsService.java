@@ -1,6 +1,5 @@
 package io.rulemaker.node.https;
 
-import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.common.DaemonThread;
@@ -8,6 +7,7 @@ import io.rulemaker.common.HostPort;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.integration.MessageInbox;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,7 +78,7 @@ public final class HttpsService implements AutoCloseable {
       TaskTimer timers,
       Set<InetAddress> members,
       Supplier<List<QueueStatistics>> queues,
- MessageInbox inbox) {
+      MessageInbox inbox) {
     this.settings = settings;
     this.console = console;
     this.node = node;

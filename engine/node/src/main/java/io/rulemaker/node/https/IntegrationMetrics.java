@@ -40,7 +40,11 @@ final class IntegrationMetrics {
         IntegrationReport.Result result = each.last();
         for (DeliveryOutcome value : DeliveryOutcome.values()) {
           last.flag(
-              result != null && result.outcome() == value, LABEL, each.id(), "result", value.toString());
+              result != null && result.outcome() == value,
+              LABEL,
+              each.id(),
+              "result",
+              value.toString());
         }
         if (each.connection() == null) {
           queued.value(each.queued(), LABEL, each.id());
@@ -65,7 +69,8 @@ final class IntegrationMetrics {
                   long count = Math.max(0, report.totals().of(value));
                   results.value(count, LABEL, each.id(), "node", node, "result", value.toString());
                 }
-                dropped.value(Math.max(0, report.totals().dropped()), LABEL, each.id(), "node", node);
+                dropped.value(
+                    Math.max(0, report.totals().dropped()), LABEL, each.id(), "node", node);
               });
     }
   }

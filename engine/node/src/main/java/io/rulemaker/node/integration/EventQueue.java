@@ -80,7 +80,10 @@ final class EventQueue {
         || entries.stream().anyMatch(entry -> entry.queued.event().isSameAs(event))) {
       return List.of();
     }
-    entries.add(new Entry(new Queued(event, position == null || run == null ? null : run.from()), /* delayed= */ false));
+    entries.add(
+        new Entry(
+            new Queued(event, position == null || run == null ? null : run.from()),
+            /* delayed= */ false));
     revision++;
     notifyAll();
     List<Notification> dropped = new ArrayList<>();
@@ -139,7 +142,8 @@ final class EventQueue {
   synchronized void leaderIsIdle(SettledEvents leader, int requiredRounds) {
     for (Entry entry : entries) {
       entry.missedByLeader |=
-          (entry.queued.event().position() != null || entry.delayed) && ++entry.idleRounds >= requiredRounds;
+          (entry.queued.event().position() != null || entry.delayed)
+              && ++entry.idleRounds >= requiredRounds;
     }
     remove(
         entry -> {

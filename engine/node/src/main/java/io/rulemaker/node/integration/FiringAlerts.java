@@ -86,7 +86,8 @@ final class FiringAlerts {
   AttributeChanged attribute(String node, String name) {
     String highest =
         severities.entrySet().stream()
-            .filter(each -> each.getKey().node().equals(node) && each.getKey().attribute().equals(name))
+            .filter(
+                each -> each.getKey().node().equals(node) && each.getKey().attribute().equals(name))
             .map(Map.Entry::getValue)
             .max(BY_SEVERITY)
             .orElse(null);

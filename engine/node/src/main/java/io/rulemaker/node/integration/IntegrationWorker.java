@@ -5,7 +5,9 @@ import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.integration.DeliveryResult;
 import io.rulemaker.transport.integration.RedeliveryRoute;
 
-/** Runs one integration on a dedicated thread, so that a slow external system delays nothing else. */
+/**
+ * Runs one integration on a dedicated thread, so that a slow external system delays nothing else.
+ */
 abstract class IntegrationWorker implements AutoCloseable {
   private static final long MAX_BACKOFF_MS = 15_000;
 

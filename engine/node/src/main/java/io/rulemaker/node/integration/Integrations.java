@@ -98,7 +98,9 @@ public final class Integrations implements AutoCloseable {
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each recording segment repeats the "became leader" event, so send it only once per term.
       if (newTerm || each.code() != Code.LEADER_ELECTED) {
-        add(Notification.of(context.cluster(), new EventPosition(stepTerm, step, i), each, decided));
+        add(
+            Notification.of(
+                context.cluster(), new EventPosition(stepTerm, step, i), each, decided));
       }
     }
   }
@@ -110,7 +112,7 @@ public final class Integrations implements AutoCloseable {
     return line instanceof Recording.StepTaken taken
         ? taken.decisions().stream()
             .filter(each -> !each.summary().isEmpty())
-            .map(each -> new Decided(each.transition(), each.causes(), each.summary(), null))
+            .map(each -> new Decided(each.transition(), each.causes(), each.summary(), new Element("transition_graph")))
             .toList()
         : List.of();
   }
@@ -165,14 +167,18 @@ public final class Integrations implements AutoCloseable {
   private void discard(String id, RunningIntegration deleted) {
     deleted.close();
     if (sending && deleted.queue().size() > 0) {
-      LOG.warn("Integration {} was deleted with {} undelivered event(s)", id, deleted.queue().size());
+      LOG.warn(
+          "Integration {} was deleted with {} undelivered event(s)", id, deleted.queue().size());
     }
   }
 
   /** Reads what the members have published. A new leader sends no events before it has. */
   private synchronized void catchUp(Reply reply) {
     queryPending = false;
-    if (closed || !(reply instanceof Reply.State state) || state.cib() == null || state.leader() == null) {
+    if (closed
+        || !(reply instanceof Reply.State state)
+        || state.cib() == null
+        || state.leader() == null) {
       return;
     }
     Element cib = state.cib();
@@ -180,7 +186,8 @@ public final class Integrations implements AutoCloseable {
     published.clear();
     NodeState own = NodeState.of(cib, context.node());
     for (NodeState.Attribute each : own.allAttributes()) {
-      if (isOwnAttribute(each.name()) && own.attribute(each.name(), /* forAgents= */ true) != null) {
+      if (isOwnAttribute(each.name())
+          && own.attribute(each.name(), /* forAgents= */ true) != null) {
         published.put(each.name(), each.value());
       }
     }

@@ -1,6 +1,5 @@
 package io.rulemaker.node.integration;
 
-import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.change.ChangeOptions;
@@ -11,6 +10,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.integration.DeliveryResult;
 import java.net.InetAddress;
@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Applies incoming messages to the cluster, whichever protocol has brought them. */
 public final class MessageInbox {
@@ -47,7 +46,8 @@ public final class MessageInbox {
    * @param listener is passed the result of each call of {@link #receive}
    */
   public MessageInbox(
-      Function<String, List<InetAddress>> resolver, BiConsumer<Integration, DeliveryResult> listener) {
+      Function<String, List<InetAddress>> resolver,
+      BiConsumer<Integration, DeliveryResult> listener) {
     this.resolver = resolver;
     this.listener = listener;
   }
@@ -100,7 +100,10 @@ public final class MessageInbox {
       List<AttributeChanged> corrections =
           attributes.stream()
               .map(each -> alerts.attribute(each.node(), each.name()))
-              .filter(each -> !Objects.equals(each.value(), NodeState.of(cib, each.node()).attribute(each.name())))
+              .filter(
+                  each ->
+                      !Objects.equals(
+                          each.value(), NodeState.of(cib, each.node()).attribute(each.name())))
               .toList();
       if (corrections.isEmpty()) {
         return;

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 /** Finds the cluster node that an external system identifies by a host name or an IP address. */
 final class NodeMatcher {
   /** Matches an optional URL scheme, the host with an optional port, and an optional path. */
-  private static final Pattern TARGET = Pattern.compile("(?:\\w+://)?([^/]*)(?:/.*)?", Pattern.DOTALL);
+  private static final Pattern TARGET =
+      Pattern.compile("(?:\\w+://)?([^/]*)(?:/.*)?", Pattern.DOTALL);
 
   /** The name of each node, followed by the hosts of its links. */
   private final Map<String, Set<String>> hosts = new LinkedHashMap<>();
@@ -63,11 +64,17 @@ final class NodeMatcher {
       InetAddress address = InetAddresses.forString(host);
       // Names often resolve to a loopback address here, which means another host to the sender.
       return only(each -> InetAddresses.isInetAddress(each) && addresses(each).contains(address))
-          .or(() -> only(each -> !address.isLoopbackAddress() && addresses(each).contains(address)));
+          .or(
+              () ->
+                  only(each -> !address.isLoopbackAddress() && addresses(each).contains(address)));
     }
     return only(host::equals)
         .or(() -> only(withoutDomain(host)::equals))
-        .or(() -> only(each -> !InetAddresses.isInetAddress(each) && withoutDomain(each).equals(host)));
+        .or(
+            () ->
+                only(
+                    each ->
+                        !InetAddresses.isInetAddress(each) && withoutDomain(each).equals(host)));
   }
 
   private Optional<String> only(Predicate<String> matches) {

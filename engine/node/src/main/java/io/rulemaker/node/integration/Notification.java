@@ -1,11 +1,6 @@
 package io.rulemaker.node.integration;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import org.jspecify.annotations.Nullable;
-import io.rulemaker.transport.integration.OutgoingEvent;
-import io.rulemaker.transport.integration.OutgoingEvent.Severity;
-import java.util.Objects;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.integration.Integration;
@@ -14,10 +9,15 @@ import io.rulemaker.controller.report.Cause;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.transport.integration.OutgoingEvent;
+import io.rulemaker.transport.integration.OutgoingEvent.Severity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event in the form sent to external systems.
@@ -27,10 +27,17 @@ import java.util.function.Function;
  * @param kind one of {@link Integration#KINDS}
  * @param subject a one-line summary
  * @param json the payload, without the causes
- * @param decided the decision that it reports, without the graph; null if it is not a decision, or was read from a file
+ * @param decided the decision that it reports, without the graph; null if it is not a decision, or
+ *     was read from a file
  */
 record Notification(
-    @Nullable EventPosition position, String incident, String kind, Severity severity, String subject, ObjectNode json, @JsonIgnore @Nullable Decided decided) {
+    @Nullable EventPosition position,
+    String incident,
+    String kind,
+    Severity severity,
+    String subject,
+    ObjectNode json,
+    @JsonIgnore @Nullable Decided decided) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   Notification {
@@ -38,7 +45,8 @@ record Notification(
   }
 
   /** Creates a notification for a cluster event or decision. */
-  static Notification of(String cluster, EventPosition position, TimelineEvent event, @Nullable Decided decided) {
+  static Notification of(
+      String cluster, EventPosition position, TimelineEvent event, @Nullable Decided decided) {
     String id = position.term() + "-" + position.step() + "-" + position.index();
     String kind = event.kind().name().toLowerCase(Locale.ROOT);
     ObjectNode json = json(cluster, id, kind, event.atMs(), event.text());
@@ -49,7 +57,8 @@ record Notification(
     if (!event.details().isEmpty() && event.kind() != Timeline.Kind.FAILURE) {
       json.set("details", MAPPER.valueToTree(event.details()));
     }
-    return new Notification(position, "", kind, severity(event.kind()), subject(cluster, event.text()), json, decided);
+    return new Notification(
+        position, "", kind, severity(event.kind()), subject(cluster, event.text()), json, decided);
   }
 
   private static Severity severity(Timeline.Kind kind) {

@@ -18,7 +18,9 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the queue and the totals of each integration in a file, so that they survive a restart. */
+/**
+ * Stores the queue and the totals of each integration in a file, so that they survive a restart.
+ */
 final class QueueFiles {
   private static final Logger LOG = LoggerFactory.getLogger(QueueFiles.class);
   private static final int FORMAT = 1;
@@ -53,7 +55,8 @@ final class QueueFiles {
   Map<String, Content> readAll() {
     Map<String, Content> contents = new HashMap<>();
     if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[A-Za-z]*" + SUFFIX)) {
+      try (DirectoryStream<Path> files =
+          Files.newDirectoryStream(directory, "[A-Za-z]*" + SUFFIX)) {
         for (Path file : files) {
           String name = file.getFileName().toString();
           contents.put(name.substring(0, name.length() - SUFFIX.length()), read(file));
@@ -73,7 +76,8 @@ final class QueueFiles {
       }
       return MAPPER.treeToValue(json, Content.class);
     } catch (IOException e) {
-      LOG.error("Cannot read '{}', so this member will not send its events: {}", file, e.toString());
+      LOG.error(
+          "Cannot read '{}', so this member will not send its events: {}", file, e.toString());
       return Content.EMPTY;
     }
   }

@@ -14,7 +14,10 @@ final class ReceivingWorker extends IntegrationWorker {
   private final MessageInbox inbox;
 
   ReceivingWorker(
-      Integration integration, IntegrationContext context, ResultTracker results, MessageInbox inbox) {
+      Integration integration,
+      IntegrationContext context,
+      ResultTracker results,
+      MessageInbox inbox) {
     super(integration, context, results);
     this.inbox = inbox;
     results.setConnection(ConnectionState.CONNECTING);
@@ -51,7 +54,9 @@ final class ReceivingWorker extends IntegrationWorker {
       @Override
       public DeliveryResult attempt() {
         LiveConnection member = context.member().connection();
-        return inbox.apply(integration, message, member, new Admin(member, Caller.local())).result();
+        return inbox
+            .apply(integration, message, member, new Admin(member, Caller.local()))
+            .result();
       }
 
       @Override

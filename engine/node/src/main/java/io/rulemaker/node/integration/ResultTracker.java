@@ -59,12 +59,17 @@ final class ResultTracker {
   }
 
   private boolean repeats(DeliveryResult result) {
-    return last != null && last.outcome() == result.outcome() && last.reason().equals(result.reason());
+    return last != null
+        && last.outcome() == result.outcome()
+        && last.reason().equals(result.reason());
   }
 
   synchronized void dropped(Notification event) {
     LOG.warn(
-        "The queue of integration {} is full; dropped event {}: {}", id, event.id(), event.subject());
+        "The queue of integration {} is full; dropped event {}: {}",
+        id,
+        event.id(),
+        event.subject());
     totals = totals.plusDropped(1, System.currentTimeMillis());
   }
 

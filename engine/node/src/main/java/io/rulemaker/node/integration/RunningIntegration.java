@@ -1,10 +1,10 @@
 package io.rulemaker.node.integration;
 
-import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.admin.status.ConnectionState;
 import io.rulemaker.admin.status.IntegrationReport;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.Reply;
 import java.util.LinkedHashMap;
@@ -31,7 +31,10 @@ final class RunningIntegration implements AutoCloseable {
   private boolean isLeader;
 
   RunningIntegration(
-      Integration integration, IntegrationContext context, MessageInbox inbox, QueueFiles.Content stored) {
+      Integration integration,
+      IntegrationContext context,
+      MessageInbox inbox,
+      QueueFiles.Content stored) {
     this.integration = integration;
     this.context = context;
     this.inbox = inbox;
@@ -98,7 +101,8 @@ final class RunningIntegration implements AutoCloseable {
         IntegrationStates.memberValues(cib, SettledEvents.ATTRIBUTE_PREFIX + id);
     published.values().forEach(text -> queue.merge(SettledEvents.parse(text)));
     String leader = state.leader();
-    IntegrationReport report = leader == null ? null : IntegrationStates.reports(cib, id).get(leader);
+    IntegrationReport report =
+        leader == null ? null : IntegrationStates.reports(cib, id).get(leader);
     if (report == null) {
       return;
     }

@@ -12,7 +12,10 @@ final class SendingWorker extends IntegrationWorker {
   private final EventQueue queue;
 
   SendingWorker(
-      Integration integration, IntegrationContext context, ResultTracker results, EventQueue queue) {
+      Integration integration,
+      IntegrationContext context,
+      ResultTracker results,
+      EventQueue queue) {
     super(integration, context, results);
     this.queue = queue;
   }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param incidents the latest {@link Notification#incident} keys, in ascending order
  * @param following the position from which the publisher has seen every step, if it is the leader
  */
-record SettledEvents(List<Range> ranges, List<String> incidents, @Nullable EventPosition following) {
+record SettledEvents(
+    List<Range> ranges, List<String> incidents, @Nullable EventPosition following) {
   static final String ATTRIBUTE_PREFIX = "settled-events-";
   static final SettledEvents NONE = new SettledEvents(List.of(), List.of(), null);
 

@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+
 import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.status.NodeState;
@@ -46,7 +47,8 @@ class AlertmanagerTest extends HttpsTest {
   @BeforeEach
   void startAlertmanager() throws Exception {
     setUsers(User.make("alertmanager", UserRole.SENDER, token));
-    new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of()).putInto(cluster.cib.child("configuration"));
+    new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of())
+        .putInto(cluster.cib.child("configuration"));
     port = FreePorts.one();
     String configuration =
         """
@@ -89,7 +91,8 @@ class AlertmanagerTest extends HttpsTest {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(alert))
             .build();
-    HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response =
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
     assertEquals(200, response.statusCode(), response.body());
   }
 

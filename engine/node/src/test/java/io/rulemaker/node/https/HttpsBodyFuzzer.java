@@ -1,6 +1,5 @@
 package io.rulemaker.node.https;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -9,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.node.integration.IncomingMessageMapper;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Fuzzes the bodies of HTTPS requests. */

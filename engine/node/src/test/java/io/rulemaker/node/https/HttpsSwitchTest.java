@@ -1,12 +1,12 @@
 package io.rulemaker.node.https;
 
-import io.rulemaker.node.integration.MessageInbox;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.integration.MessageInbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,8 @@ class HttpsSwitchTest {
                     Analyzer.IN_PROCESS,
                     timer,
                     Set.of(),
-                    List::of, new MessageInbox(host -> List.of(), (integration, result) -> {})))) {
+                    List::of,
+                    new MessageInbox(host -> List.of(), (integration, result) -> {})))) {
       https.reconcile();
       Files.delete(obstacle);
       Files.createDirectory(obstacle);

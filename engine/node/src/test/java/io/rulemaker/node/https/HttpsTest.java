@@ -1,17 +1,16 @@
 package io.rulemaker.node.https;
 
-import io.rulemaker.node.integration.MessageInbox;
-import io.rulemaker.transport.integration.DeliveryResult;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
+import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
+import io.rulemaker.transport.integration.DeliveryResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -29,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -108,7 +108,7 @@ abstract class HttpsTest {
             },
             Set.of(),
             () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)),
- new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)));
+            new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)));
     // With a stopped clock, failed logins do not expire while a slow test counts them.
     service.start(timeouts, new LoginRateLimiter(() -> 0));
   }

@@ -2,6 +2,7 @@ package io.rulemaker.node.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.controller.report.Timeline.Kind;
@@ -46,7 +47,9 @@ class EventQueueTest {
     sendAll();
     assertEquals(Optional.empty(), follower.next());
     follower.leaderIsIdle(leader.settled(), 1);
-    assertEquals(List.of("demo/3-2-0"), follower.snapshot().stream().map(each -> each.event().id()).toList());
+    assertEquals(
+        List.of("demo/3-2-0"),
+        follower.snapshot().stream().map(each -> each.event().id()).toList());
     assertTrue(follower.next().isPresent());
   }
 

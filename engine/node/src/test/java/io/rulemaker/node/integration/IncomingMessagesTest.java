@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.net.InetAddresses;
@@ -31,7 +32,11 @@ class IncomingMessagesTest {
   private final LiveConnection member = new AttributeStore(cluster);
   private final MessageInbox inbox =
       new MessageInbox(
-          host -> host.equals("n2") ? List.of(InetAddresses.forString("192.0.2.2"), InetAddresses.forString("127.0.1.1")) : List.of(),
+          host ->
+              host.equals("n2")
+                  ? List.of(
+                      InetAddresses.forString("192.0.2.2"), InetAddresses.forString("127.0.1.1"))
+                  : List.of(),
           (integration, result) -> {});
   private Map<String, String> parameters = Map.of();
 
@@ -44,9 +49,15 @@ class IncomingMessagesTest {
     return post("{\"alerts\": [" + String.join(",", alerts) + "]}");
   }
 
-  private static String alert(String status, String name, String instance, String severity, String mount) {
+  private static String alert(
+      String status, String name, String instance, String severity, String mount) {
     ObjectNode alert = new ObjectMapper().createObjectNode().put("status", status);
-    alert.putObject("labels").put("alertname", name).put("instance", instance).put("severity", severity).put("mountpoint", mount);
+    alert
+        .putObject("labels")
+        .put("alertname", name)
+        .put("instance", instance)
+        .put("severity", severity)
+        .put("mountpoint", mount);
     return alert.toString();
   }
 
@@ -139,11 +150,20 @@ class IncomingMessagesTest {
   })
   void findsNodeByNameOrAddress(String instance, String node) {
     new Members(
-            Map.of("n1", new Members.MemberEntry(1, List.of("10.0.0.1:7800", "[2001:db8::1]:7800"), Members.State.MEMBER)), 2, false)
+            Map.of(
+                "n1",
+                new Members.MemberEntry(
+                    1, List.of("10.0.0.1:7800", "[2001:db8::1]:7800"), Members.State.MEMBER)),
+            2,
+            false)
         .writeTo(cluster.cib);
     MessageInbox.Receipt receipt = notifyOf(alert("firing", "Hot", instance, "critical", "/"));
     assertEquals(DeliveryResult.DELIVERED, receipt.result());
-    assertEquals(node, Stream.of("n1", "n2").filter(each -> value(each, "Hot") != null).collect(Collectors.joining()));
+    assertEquals(
+        node,
+        Stream.of("n1", "n2")
+            .filter(each -> value(each, "Hot") != null)
+            .collect(Collectors.joining()));
   }
 
   @Test
@@ -158,6 +178,7 @@ class IncomingMessagesTest {
   @Test
   void asksForRetryIfTheClusterCannotApplyTheMessage() {
     cluster.refusals.add(new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"));
-    assertEquals(DeliveryOutcome.RETRY, notifyOf(disk("firing", "critical", "/")).result().outcome());
+    assertEquals(
+        DeliveryOutcome.RETRY, notifyOf(disk("firing", "critical", "/")).result().outcome());
   }
 }

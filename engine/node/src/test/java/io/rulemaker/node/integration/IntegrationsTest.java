@@ -1,22 +1,9 @@
 package io.rulemaker.node.integration;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.fixtures.FreePorts;
-import io.rulemaker.cib.integration.DeliveryOutcome;
-import io.rulemaker.admin.status.IntegrationStatus;
-import io.rulemaker.admin.status.IntegrationReport;
-import io.rulemaker.admin.status.ConnectionState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,11 +11,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.ConnectionState;
+import io.rulemaker.admin.status.IntegrationReport;
 import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.admin.status.IntegrationStatus;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.DeliveryOutcome;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
@@ -37,30 +28,33 @@ import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.Code;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
-import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.decision.CauseRunner;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the delivery of cluster events to a real web server. */
 @Timeout(60)
@@ -131,7 +125,11 @@ class IntegrationsTest {
             () -> {},
             backoffMs);
     Integrations member =
-        new Integrations(context, directory.resolve(node), () -> List.of(configured), () -> cluster.leader.equals(node));
+        new Integrations(
+            context,
+            directory.resolve(node),
+            () -> List.of(configured),
+            () -> cluster.leader.equals(node));
     members.add(member);
     member.reconcile();
     return member;
@@ -151,10 +149,12 @@ class IntegrationsTest {
   }
 
   /** Runs the rounds that the node service runs every second, until the status is as expected. */
-  private IntegrationStatus await(Predicate<IntegrationStatus> expected) throws InterruptedException {
+  private IntegrationStatus await(Predicate<IntegrationStatus> expected)
+      throws InterruptedException {
     while (true) {
       members.forEach(Integrations::reconcile);
-      IntegrationStatus status = IntegrationStates.of(configured, cluster.state(), Cibs.nowSeconds());
+      IntegrationStatus status =
+          IntegrationStates.of(configured, cluster.state(), Cibs.nowSeconds());
       if (expected.test(status)) {
         return status;
       }
@@ -254,7 +254,10 @@ class IntegrationsTest {
     Integrations member = member("n1");
     Integrations follower = member("n2");
     members.forEach(each -> recordFailure(each, 7, "refused"));
-    assertTrue(await(it -> it.totals().rejected() == 1 && it.queued() == 0).problem().contains("status " + status));
+    assertTrue(
+        await(it -> it.totals().rejected() == 1 && it.queued() == 0)
+            .problem()
+            .contains("status " + status));
     httpStatus = 204;
     stop(member);
     cluster.leader = "n2";
@@ -272,7 +275,11 @@ class IntegrationsTest {
     recordFailure(member("n1"), 7, "refused");
     await(status -> status.totals().retried() > 1);
     httpStatus = 413;
-    assertEquals(1, await(status -> status.totals().rejected() > 0 && status.queued() == 0).totals().rejected());
+    assertEquals(
+        1,
+        await(status -> status.totals().rejected() > 0 && status.queued() == 0)
+            .totals()
+            .rejected());
   }
 
   @Test
@@ -320,7 +327,9 @@ class IntegrationsTest {
     Map<String, String> closedPort = Map.of("server", "127.0.0.1:" + FreePorts.one(), "topic", "t");
     configure(new Integration("rack", Integration.Kind.MQTT, true, closedPort));
     member("n1");
-    assertEquals("connection refused", await(status -> status.connection() == ConnectionState.DISCONNECTED).problem());
+    assertEquals(
+        "connection refused",
+        await(status -> status.connection() == ConnectionState.DISCONNECTED).problem());
   }
 
   @Test
@@ -341,7 +350,8 @@ class IntegrationsTest {
     GoldenFile golden = new GoldenFile("integration-queue.json");
     TimelineEvent event = new TimelineEvent(AT_MS, Kind.FAILURE, "n1", "n1 was lost", List.of());
     Notification lost = Notification.of("demo", new EventPosition(3, 4, 0), event, null);
-    IntegrationReport.Result rejection = new IntegrationReport.Result(DeliveryOutcome.REJECTED, "413", AT_MS);
+    IntegrationReport.Result rejection =
+        new IntegrationReport.Result(DeliveryOutcome.REJECTED, "413", AT_MS);
     QueueFiles.Content content =
         new QueueFiles.Content(
             IntegrationReport.Totals.NONE.plus(rejection),
