@@ -1,10 +1,10 @@
 package io.rulemaker.transport.integration;
 
-import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.apache.camel.Component;
 import org.apache.camel.Endpoint;
@@ -39,7 +39,8 @@ final class ComponentProducer implements AutoCloseable {
       throw new IntegrationException(
           "component '" + scheme + "' is missing from the integrations directory");
     }
-    Endpoint endpoint = Objects.requireNonNull(component.createEndpoint(uri, new HashMap<>(options)));
+    Endpoint endpoint =
+        Objects.requireNonNull(component.createEndpoint(uri, new HashMap<>(options)));
     context.addService(endpoint);
     return endpoint;
   }

@@ -112,7 +112,13 @@ public final class Integrations implements AutoCloseable {
     return line instanceof Recording.StepTaken taken
         ? taken.decisions().stream()
             .filter(each -> !each.summary().isEmpty())
-            .map(each -> new Decided(each.transition(), each.causes(), each.summary(), new Element("transition_graph")))
+            .map(
+                each ->
+                    new Decided(
+                        each.transition(),
+                        each.causes(),
+                        each.summary(),
+                        new Element("transition_graph")))
             .toList()
         : List.of();
   }
