@@ -11,29 +11,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
-import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.BundledFiles;
-import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
-import io.rulemaker.node.integration.IncomingMessageMapper;
+import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -45,7 +41,8 @@ record HttpsApi(
     Analyzer analyzer,
     StateCache cache,
     LongSupplier certificateExpiresAtMs,
-    Supplier<List<QueueStatistics>> queues) {
+    Supplier<List<QueueStatistics>> queues,
+    MessageInbox inbox) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -142,9 +139,8 @@ record HttpsApi(
   /** Converts a message from an external system to node attributes. */
   private void receiveEvents(Exchange http) throws IOException {
     String name = http.pathParameter("name");
-    Element cib = cache.state().cib();
     Integration integration =
-        Integration.of(cib).stream()
+        Integration.of(cache.state().cib()).stream()
             .filter(each -> each.receives() && each.id().equals(name))
             .findFirst()
             .orElse(null);
@@ -153,21 +149,26 @@ record HttpsApi(
           NOT_FOUND_404,
           "Unknown integration; run 'rulemaker integration add --receive " + name + " webhook'.");
     }
-    List<AttributeChanged> changes;
-    try {
-      changes =
-          http.readBody(
-              body -> IncomingMessageMapper.read(integration, new String(body, UTF_8), cib));
-    } catch (IllegalArgumentException e) {
-      throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
-    }
+    LiveConnection unrestricted = member.forUser(null).connection();
     // The sender role alone authorizes setting these attributes, so no ACL is needed.
-    LiveConnection connection =
-        http.user().role() == SENDER ? member.forUser(null).connection() : connection(http.user());
-    Caller sender = new Caller(http.user().name(), Caller.Role.OPERATOR);
-    new Admin(connection, sender)
-        .apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
-    http.sendJson(Map.of("attributesSet", changes.size()));
+    Admin sender =
+        new Admin(
+            http.user().role() == SENDER ? unrestricted : connection(http.user()),
+            new Caller(http.user().name(), Caller.Role.OPERATOR));
+    MessageInbox.Receipt receipt =
+        http.readBody(
+            body -> inbox.receive(integration, new String(body, UTF_8), unrestricted, sender));
+    if (receipt.result().cause() instanceof AdminException failure) {
+      throw failure;
+    } else if (!receipt.accepted()) {
+      throw new HttpError(BAD_REQUEST_400, receipt.result().reason());
+    }
+    ObjectNode response =
+        Exchange.JSON.createObjectNode().put("attributesSet", receipt.attributesSet());
+    if (!receipt.result().reason().isEmpty()) {
+      response.put("warning", receipt.result().reason());
+    }
+    http.sendJson(response);
   }
 
   /** Serves a command of a remote {@link Admin}, in the format of the local socket. */

@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.node.integration.IncomingMessageMapper;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Fuzzes the bodies of HTTPS requests. */
@@ -32,7 +33,7 @@ class HttpsBodyFuzzer {
   void integrationMessage(byte[] data) {
     Integration integration = new Integration("a", Integration.Kind.WEBHOOK, true, Map.of());
     try {
-      IncomingMessageMapper.read(integration, new String(data, UTF_8), CIB);
+      IncomingMessageMapper.read(integration, new String(data, UTF_8), CIB, host -> List.of());
     } catch (IllegalArgumentException rejected) {
       // The server responds with status 400.
     }

@@ -5,10 +5,12 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
+import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
+import io.rulemaker.transport.integration.DeliveryResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +52,7 @@ abstract class HttpsTest {
 
   @TempDir Path directory;
   final FakeCluster cluster = new FakeCluster();
+  final List<DeliveryResult> received = new CopyOnWriteArrayList<>();
   HttpsService service;
 
   /** The task that the service scheduled most recently. It runs only when a test invokes it. */
@@ -103,7 +107,8 @@ abstract class HttpsTest {
               return () -> {};
             },
             Set.of(),
-            () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)));
+            () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)),
+            new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)));
     // With a stopped clock, failed logins do not expire while a slow test counts them.
     service.start(timeouts, new LoginRateLimiter(() -> 0));
   }
