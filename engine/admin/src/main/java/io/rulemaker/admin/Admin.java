@@ -9,6 +9,7 @@ import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.IntegrityCheck;
+import io.rulemaker.admin.change.PreviewOutdatedException;
 import io.rulemaker.admin.change.RemoteChangeValidator;
 import io.rulemaker.admin.change.WatchdogGuard;
 import io.rulemaker.admin.common.AdminException;
@@ -64,6 +65,18 @@ public final class Admin {
   /** Applies a change and reports its progress. */
   public ChangeResult apply(Change change, ChangeOptions options, ChangeListener listener) {
     return ChangeContext.execute(change, connection, caller, analyzer, options, listener);
+  }
+
+  /**
+   * Applies a change if it still has the effect that a dry run has predicted.
+   *
+   * @param previewId the {@link ChangeResult#previewId} of that dry run
+   * @throws PreviewOutdatedException if the effect differs; it has the new preview
+   */
+  public ChangeResult applyConfirmed(
+      Change change, String previewId, ChangeOptions options, ChangeListener listener) {
+    return ChangeContext.executeConfirmed(
+        change, previewId, connection, caller, analyzer, options, listener);
   }
 
   /**

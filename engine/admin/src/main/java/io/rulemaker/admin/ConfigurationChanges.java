@@ -103,11 +103,23 @@ public final class ConfigurationChanges {
    * operator made. Both keep the entries that the cluster maintains.
    */
   public static Change undo(String version) {
-    return version == null ? ConfigurationChanges::revertLast : restore(version);
+    return version == null
+        ? context -> revert(context, OperatorChange.last(context.connection()))
+        : restore(version);
   }
 
-  private static void revertLast(ChangeContext context) throws EditException {
-    OperatorChange last = OperatorChange.last(context.connection());
+  /** Like {@link #undo(String)}, or reverts only the change that created a version. */
+  public static Change undo(String version, String change) {
+    if (version != null && change != null) {
+      throw INVALID_ARGUMENT.exception(
+          "Specify either a version to restore or a change to revert, not both.");
+    }
+    return change == null
+        ? undo(version)
+        : context -> revert(context, OperatorChange.creating(change, context.connection()));
+  }
+
+  private static void revert(ChangeContext context, OperatorChange last) throws EditException {
     // Omit the reason of an earlier undo, so that descriptions do not grow with each undo.
     boolean wasUndo = last.purpose().kind() == ChangePurpose.Kind.UNDO;
     String what = wasUndo ? "Reverted version " + last.purpose().subject() : last.what();

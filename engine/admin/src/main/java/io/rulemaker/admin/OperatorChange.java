@@ -60,6 +60,27 @@ public record OperatorChange(String before, String after, String what, ChangePur
         "This member has no earlier configuration version that an operator has changed.");
   }
 
+  /** Finds the change that created a version. Fails unless the member has the version before. */
+  static OperatorChange creating(String version, LiveConnection connection) {
+    List<Reply.StoredVersion> older =
+        HistoryQueries.stored(connection).stream()
+            .dropWhile(stored -> !stored.version().equals(version))
+            .limit(2)
+            .toList();
+    if (older.size() < 2 || epoch(older.get(1)) != epoch(older.get(0)) - 1) {
+      throw NOT_FOUND.exception(
+          "Cannot revert version %s: this member has not stored it, or the version before it. See"
+              + " 'rulemaker configure history', or use another member.",
+          version);
+    }
+    Reply.StoredVersion change = older.get(0);
+    return new OperatorChange(older.get(1).version(), version, change.what(), change.purpose());
+  }
+
+  private static long epoch(Reply.StoredVersion stored) {
+    return Long.parseLong(stored.version().substring(stored.version().indexOf('.') + 1));
+  }
+
   /** Returns the configuration of a CIB without this change, but with all later changes. */
   Element revertedIn(Element cib, LiveConnection connection) {
     Element current = Cibs.configuration(cib);

@@ -43,7 +43,7 @@ public final class TicketChanges {
       Event event = new Event.TicketChanged(ticket, step.granted, step.standby);
       context.submit(new Command.SubmitEvent(event), step.verb + " ticket " + ticket);
       if (step.hasEffect) {
-        context.undoWith(new ChangeResult.Undo(null, ticket, action.inverse()));
+        context.undoWith(new ChangeResult.Undo(null, null, ticket, action.inverse()));
       }
     };
   }

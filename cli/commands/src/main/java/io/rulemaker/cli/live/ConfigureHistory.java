@@ -1,5 +1,7 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.HistoryQueries;
 import io.rulemaker.admin.OperatorChange;
@@ -78,13 +80,23 @@ public final class ConfigureHistory extends ClusterChangeCommand {
                   "Revert the last policy change, or restore the policies of VERSION, and keep the"
                       + " rest of the configuration. A failing policy cannot prevent this.")
           boolean policies,
+      @Option(
+              names = "--change",
+              paramLabel = "VERSION",
+              description =
+                  "Revert only the change that created this version, and keep all later ones.")
+          String change,
       @Parameters(
               arity = "0..1",
               paramLabel = "VERSION",
               description =
                   "Version to restore, from 'configure history' (default: revert the last change).")
           String version) {
-    session.apply(policies ? PolicyChanges.undo(version) : ConfigurationChanges.undo(version));
+    if (policies && change != null) {
+      throw INVALID_ARGUMENT.exception("--change cannot be combined with --policies.");
+    }
+    session.apply(
+        policies ? PolicyChanges.undo(version) : ConfigurationChanges.undo(version, change));
   }
 
   @Command(

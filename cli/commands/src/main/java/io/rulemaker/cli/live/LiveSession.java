@@ -8,6 +8,7 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.PreviewOutdatedException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
@@ -66,23 +67,42 @@ public class LiveSession {
    */
   public ChangeResult execute(Change change, ChangeOptions options) {
     output.rejectXml();
-    String prefix = options.dryRun() ? "[dry run] " : "";
-    ChangeListener printer =
-        new ChangeListener(message -> output.progress(prefix + message), output.console::warn);
-    ChangeResult result = admin().apply(change, options, printer);
-    if (result.dryRun() && result.changed()) {
-      result.prediction().lines().forEach(output::progress);
-    }
+    ChangeResult result = admin().apply(change, options, printer(options));
+    printPrediction(result);
     return result;
   }
 
-  /** Shows what a change would do, and asks the user to confirm it. */
-  void confirm(Change change, boolean force, String question) {
+  private ChangeListener printer(ChangeOptions options) {
+    String prefix = options.dryRun() ? "[dry run] " : "";
+    return new ChangeListener(message -> output.progress(prefix + message), output.console::warn);
+  }
+
+  private void printPrediction(ChangeResult result) {
+    if (result.dryRun() && result.changed()) {
+      result.prediction().lines().forEach(output::progress);
+    }
+  }
+
+  /** Shows what a change would do, and applies it if the user confirms that effect. */
+  void applyAfterConfirmation(Change change, ChangeOptions options, String question) {
     if (!output.isText()) {
       throw UNCONFIRMED.exception("Cannot prompt with this output format. Use --yes or --dry-run.");
     }
-    apply(change, ChangeOptions.DEFAULT.withDryRun(true).withForce(force));
-    output.console.confirm(question);
+    ChangeResult preview =
+        execute(change, ChangeOptions.DEFAULT.withDryRun(true).withForce(options.force()));
+    output.show(preview);
+    while (true) {
+      output.console.confirm(question);
+      try {
+        output.show(admin().applyConfirmed(change, preview.previewId(), options, printer(options)));
+        return;
+      } catch (PreviewOutdatedException e) {
+        preview = e.preview();
+        output.console.warn(e.getMessage());
+        preview.warnings().forEach(output.console::warn);
+        printPrediction(preview);
+      }
+    }
   }
 
   void line(String text) {

@@ -111,8 +111,9 @@ public final class RecipeCommand extends ClusterChangeCommand {
         recipe.configuration(recipe.shown(recipe.values(values)), nodes).stripTrailing() + "\n");
     ChangeOptions options = session.options();
     if (!yes && !options.dryRun()) {
-      session.confirm(change, options.force(), "Apply the recipe?");
+      session.applyAfterConfirmation(change, options, "Apply the recipe?");
+    } else {
+      session.apply(change);
     }
-    session.apply(change);
   }
 }

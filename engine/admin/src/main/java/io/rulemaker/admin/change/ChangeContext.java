@@ -66,6 +66,9 @@ public final class ChangeContext {
   private ChangePurpose purpose = ChangePurpose.EDIT;
   private ChangeResult.Undo undo;
 
+  /** The version to which the first step must apply; null if it was not confirmed in a preview. */
+  private String previewedVersion;
+
   private ChangeContext(
       LiveConnection connection,
       Caller caller,
@@ -88,13 +91,56 @@ public final class ChangeContext {
       ChangeOptions options,
       ChangeListener listener) {
     caller.requireOperator();
-    ChangeContext context = new ChangeContext(connection, caller, analyzer, options, listener);
+    return new ChangeContext(connection, caller, analyzer, options, listener).run(change);
+  }
+
+  /**
+   * Like {@link #execute}, but only if the change still has a previewed effect.
+   *
+   * @throws PreviewOutdatedException if it has another effect
+   */
+  public static ChangeResult executeConfirmed(
+      Change change,
+      String previewId,
+      LiveConnection connection,
+      Caller caller,
+      Analyzer analyzer,
+      ChangeOptions options,
+      ChangeListener listener) {
+    caller.requireOperator();
+    return ConfirmedChange.run(
+        change,
+        previewId,
+        dryRun ->
+            dryRun
+                ? new ChangeContext(
+                    connection, caller, analyzer, options.withDryRun(true), ChangeListener.NONE)
+                : new ChangeContext(connection, caller, analyzer, options, listener));
+  }
+
+  /** Ties the first step of this change to the configuration that a dry run has read. */
+  ChangeContext following(ChangeContext dryRun) {
+    previewedVersion = ((Preview) dryRun.connection).baseVersion().orElse(null);
+    return this;
+  }
+
+  private boolean isTiedToPreview() {
+    return previewedVersion != null && !changed;
+  }
+
+  private void requirePreviewed(Reply.State state) {
+    if (!CibVersion.of(state.cib()).configuration().equals(previewedVersion)) {
+      throw new ConfirmedChange.OvertakenException();
+    }
+  }
+
+  ChangeResult run(Change change) {
     try {
-      change.run(context);
-      if (options.await() && context.submittedSinceLastWait) {
-        context.await(CibVersion.of(context.state().cib()), ExpectedState.of(Set.of()));
+      change.run(this);
+      if (options.await() && submittedSinceLastWait) {
+        await(CibVersion.of(state().cib()), ExpectedState.of(Set.of()));
       }
-      return context.result();
+      return result();
     } catch (EditException e) {
       throw AdminException.of(e);
     } catch (Require.InvalidFieldException e) {
@@ -115,6 +161,7 @@ public final class ChangeContext {
         List.copyOf(messages),
         List.copyOf(warnings),
         prediction,
+        prediction == null ? null : ConfirmedChange.idOf(prediction, purpose),
         options.dryRun() || merged ? null : undo);
   }
 
@@ -181,6 +228,9 @@ public final class ChangeContext {
       throws EditException {
     for (int attempt = 1; ; attempt++) {
       Reply.State state = state();
+      if (isTiedToPreview()) {
+        requirePreviewed(state);
+      }
       ConfigurationEdit edit = new ConfigurationEdit(state.cib());
       requestedAdminEpoch = null;
       String description = change.apply(edit, state);
@@ -217,6 +267,7 @@ public final class ChangeContext {
           attempt > 1
               && before != null
               && !dependsOnWholeConfiguration
+              && !isTiedToPreview()
               && requestedAdminEpoch == null;
       Reply reply = connection.ask(mergeable ? command.basedOn(before) : command);
       if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
@@ -225,7 +276,13 @@ public final class ChangeContext {
       accept(reply, description);
       merged |= mergeable && undo == null;
       RemovedRules.between(before, edit.result()).forEach(removed -> warn(removed.warning()));
-      undoWith(new ChangeResult.Undo(version.configuration(), null, null));
+      // Only a change that consists of one version can be reverted on its own.
+      String created =
+          requestedAdminEpoch == null ? version.afterConfigurationChange().configuration() : null;
+      undo =
+          undo == null
+              ? new ChangeResult.Undo(version.configuration(), created, null, null)
+              : new ChangeResult.Undo(undo.version(), null, undo.ticket(), undo.action());
       if (options.undoAfterMs() > 0 && !options.dryRun()) {
         note(
             "The change will be reverted in %s s unless you run 'rulemaker configure confirm'."
@@ -308,6 +365,9 @@ public final class ChangeContext {
   /** Sends a command that does not change the configuration, and fails if it is rejected. */
   public void submit(Command command, String description) {
     rejectUndoDelay();
+    if (isTiedToPreview()) {
+      requirePreviewed(state());
+    }
     accept(connection.ask(command), description);
     submittedSinceLastWait = true;
   }

@@ -11,6 +11,8 @@ import java.util.List;
  * @param changed whether the cluster was changed or, in a dry run, would be changed
  * @param messages a description of each step
  * @param prediction what the cluster would do; null unless this is a dry run
+ * @param previewId identifies the predicted effect, for {@code Admin.applyConfirmed}; null unless
+ *     this is a dry run
  * @param undo how to revert the change; null if it cannot be reverted
  */
 public record ChangeResult(
@@ -19,6 +21,7 @@ public record ChangeResult(
     List<String> messages,
     List<String> warnings,
     Prediction prediction,
+    String previewId,
     Undo undo) {
 
   /**
@@ -58,8 +61,11 @@ public record ChangeResult(
   public record Survivability(SurvivalVerdict before, SurvivalVerdict after) {}
 
   /**
-   * How to revert a change: restore the configuration {@code version} or, if it is null, apply the
-   * {@code action} to the {@code ticket}.
+   * How to revert a change of the configuration, or else of a ticket.
+   *
+   * @param version the configuration version before the change
+   * @param change the version that the change created; null if it created several
+   * @param action the action that reverts the change of the {@code ticket}
    */
-  public record Undo(String version, String ticket, TicketAction action) {}
+  public record Undo(String version, String change, String ticket, TicketAction action) {}
 }

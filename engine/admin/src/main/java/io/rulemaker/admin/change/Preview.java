@@ -6,6 +6,7 @@ import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.PreviewSimulation.Depth;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
@@ -16,6 +17,7 @@ import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -51,6 +53,11 @@ final class Preview implements LiveConnection {
         simulate(survivability ? Depth.SURVIVABILITY : Depth.WARNINGS);
     result.warnings().forEach(warnings);
     return result.prediction();
+  }
+
+  /** Returns the configuration version on which the preview is based; empty if it has read none. */
+  Optional<String> baseVersion() {
+    return Optional.ofNullable(state).map(read -> CibVersion.of(read.cib()).configuration());
   }
 
   private PreviewSimulation.Result simulate(Depth depth) {

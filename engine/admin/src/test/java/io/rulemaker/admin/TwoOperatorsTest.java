@@ -1,0 +1,153 @@
+package io.rulemaker.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeListener;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.PreviewOutdatedException;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests confirmations and undo while another operator changes the cluster. */
+class TwoOperatorsTest {
+  private final FakeCluster cluster = new FakeCluster();
+  private final Admin admin = new Admin(cluster, Caller.local());
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    String text =
+        """
+        node n1
+        node n2
+        property stonith-enabled=false
+        primitive web ocf:heartbeat:Dummy
+        location home web 100: n1
+        """;
+    cluster.carriesOut = true;
+    cluster.begin(Files.writeString(directory.resolve("c.crm"), text), List.of("n1", "n2"));
+  }
+
+  private static Change standby(String node) {
+    return NodeChanges.standby(List.of(node), false);
+  }
+
+  private static Change set(String name, String value) {
+    return ConfigurationChanges.setProperties(Map.of(name, value));
+  }
+
+  private ChangeResult apply(Change change) {
+    return admin.apply(change, ChangeOptions.DEFAULT);
+  }
+
+  private String preview(Change change) {
+    return admin.apply(change, ChangeOptions.DEFAULT.withDryRun(true)).previewId();
+  }
+
+  private ChangeResult confirm(Change change, String previewId) {
+    return admin.applyConfirmed(change, previewId, ChangeOptions.DEFAULT, ChangeListener.NONE);
+  }
+
+  private void applyDuringNextCommit(Change change) {
+    cluster.meanwhile =
+        () -> {
+          cluster.meanwhile = () -> {};
+          apply(change);
+        };
+  }
+
+  private ChangeResult assertOutdated(Change change, String previewId) {
+    return assertThrows(PreviewOutdatedException.class, () -> confirm(change, previewId)).preview();
+  }
+
+  @Test
+  void confirmedMoveNeverBecomesAStop() {
+    String move = preview(standby("n1"));
+    apply(standby("n2"));
+    String before = cluster.text();
+
+    ChangeResult again = assertOutdated(standby("n1"), move);
+
+    assertEquals(before, cluster.text());
+    assertEquals("stops", again.prediction().effects().get(0).change());
+    assertTrue(confirm(standby("n1"), again.previewId()).changed());
+  }
+
+  @Test
+  void noticesChangeBetweenTheCheckAndTheCommit() {
+    String move = preview(standby("n1"));
+    applyDuringNextCommit(standby("n2"));
+
+    assertOutdated(standby("n1"), move);
+
+    assertTrue(Cibs.observe(cluster.cib).resource("web").seen.active());
+  }
+
+  @Test
+  void confirmedFencingNeverBecomesAnOutage() {
+    Change fence = FencingChanges.fence("n1", null);
+    String move = preview(fence);
+    apply(standby("n2"));
+    cluster.receivedCommands.clear();
+
+    assertOutdated(fence, move);
+
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void unrelatedChangesDoNotGetInTheWay() {
+    String move = preview(standby("n1"));
+    apply(set("batch-limit", "7"));
+    applyDuringNextCommit(set("migration-limit", "3"));
+
+    assertTrue(confirm(standby("n1"), move).changed());
+
+    assertEquals("3", Cibs.properties(cluster.cib).get("migration-limit"));
+  }
+
+  @Test
+  void confirmedUndoDoesNotRevertALaterChange() {
+    apply(set("batch-limit", "1"));
+    apply(set("batch-limit", "7"));
+    String undo = preview(ConfigurationChanges.undo(null));
+    apply(set("migration-limit", "3"));
+
+    assertOutdated(ConfigurationChanges.undo(null), undo);
+  }
+
+  @Test
+  void undoRevertsOneChangeUnlessALaterOneConflicts() {
+    apply(set("batch-limit", "1"));
+    String first = apply(set("node-action-limit", "4")).undo().change();
+    String second = apply(set("migration-limit", "3")).undo().change();
+    apply(set("migration-limit", "5"));
+
+    apply(ConfigurationChanges.undo(null, first));
+    AdminException conflict =
+        assertThrows(AdminException.class, () -> apply(ConfigurationChanges.undo(null, second)));
+
+    assertEquals(AdminException.Kind.OUTDATED, conflict.kind());
+    assertFalse(Cibs.properties(cluster.cib).containsKey("node-action-limit"));
+    assertEquals("5", Cibs.properties(cluster.cib).get("migration-limit"));
+  }
+
+  @Test
+  void changeOfSeveralVersionsOffersNoUndoOfTheFirst() {
+    assertNull(apply(ResourceChanges.restart("web", null)).undo().change());
+  }
+}
