@@ -46,6 +46,13 @@ final class Authentication {
         .orElseGet(() -> verify(request, credentials(header)));
   }
 
+  /** Returns whether the user of a long request still has the account and, if any, the session. */
+  boolean isStillValid(Request request, User user) {
+    return user.account().equals(settings.get().users().get(user.name()))
+        && (request.getHeaders().contains(HttpHeader.AUTHORIZATION)
+            || sessions.userOf(request).isPresent());
+  }
+
   private User verify(Request request, String[] credentials) {
     String name = credentials[0];
     ConsoleSettings.Account account = settings.get().users().get(name);

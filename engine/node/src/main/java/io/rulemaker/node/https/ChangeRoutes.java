@@ -1,10 +1,12 @@
 package io.rulemaker.node.https;
 
 import static io.rulemaker.node.https.UserRole.OPERATOR;
+import static org.eclipse.jetty.http.HttpStatus.PRECONDITION_FAILED_412;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.FencingChanges;
@@ -14,17 +16,21 @@ import io.rulemaker.admin.ResourceChanges;
 import io.rulemaker.admin.TicketChanges;
 import io.rulemaker.admin.ValueSet;
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.PreviewOutdatedException;
 import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.rules.PolicySource;
+import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * The routes that change the cluster. Each binds its JSON body to a record and passes it to the
@@ -74,6 +80,8 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
   record Statement(@Required List<String> statement) {}
 
   record Version(String version) {}
+
+  record UndoTarget(String version, String change) {}
 
   record Names(@Required List<String> names) {}
 
@@ -159,7 +167,10 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
         in -> ConfigurationChanges.setProperties(in.values));
     add("/configuration/define", Statement.class, in -> ConfigurationChanges.define(in.statement));
     add("/configuration/delete", Ids.class, in -> ConfigurationChanges.delete(in.ids));
-    add("/configuration/undo", Version.class, in -> ConfigurationChanges.undo(in.version));
+    add(
+        "/configuration/undo",
+        UndoTarget.class,
+        in -> ConfigurationChanges.undo(in.version, in.change));
     add("/configuration/confirm", Empty.class, in -> ConfigurationChanges.confirm());
     add(
         "/recipes/apply",
@@ -191,8 +202,26 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
           Change change = factory.apply(http.readJson(body));
           ChangeOptions options =
               new ChangeOptions(http.flag("dryRun"), http.flag("force"), false, TIMEOUT_SECONDS, 0);
-          http.sendJson(admins.apply(http.user()).apply(change, options));
+          apply(http, change, options);
         };
     router.post(HttpsApi.V1 + path, OPERATOR, endpoint, "dryRun", "force");
+  }
+
+  private void apply(Exchange http, Change change, ChangeOptions options) throws IOException {
+    Admin admin = admins.apply(http.user());
+    String condition = http.request().getHeaders().get(HttpHeader.IF_MATCH);
+    try {
+      http.sendJson(
+          condition == null
+              ? admin.apply(change, options)
+              : admin.applyConfirmed(
+                  change, condition.replace("\"", ""), options, ChangeListener.NONE));
+    } catch (PreviewOutdatedException e) {
+      ObjectNode problem = Router.problem(PRECONDITION_FAILED_412, String.valueOf(e.getMessage()));
+      http.response().setStatus(PRECONDITION_FAILED_412);
+      http.send(
+          Router.PROBLEM_TYPE,
+          Exchange.JSON.writeValueAsBytes(problem.putPOJO("preview", e.preview())));
+    }
   }
 }

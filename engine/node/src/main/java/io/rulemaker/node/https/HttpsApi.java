@@ -58,7 +58,8 @@ record HttpsApi(
     router.post("/ask", OPERATOR, this::forwardCommand);
 
     router.get(V1 + "/openapi.json", VIEWER, HttpsApi::openApi);
-    router.get(V1 + "/events", VIEWER, new StatusStream(this::visibleState));
+    router.get(
+        V1 + "/events", VIEWER, new StatusStream(this::visibleState, router::isStillAuthenticated));
     query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
     query(router, V1 + "/resilience", VIEWER, http -> scheduler(http).resilience());
     query(router, V1 + "/timeline", VIEWER, this::timeline);

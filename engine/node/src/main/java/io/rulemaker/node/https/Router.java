@@ -8,6 +8,7 @@ import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 import static org.eclipse.jetty.http.HttpStatus.TOO_MANY_REQUESTS_429;
 import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.common.AdminException;
 import java.io.IOException;
 import java.util.List;
@@ -38,6 +39,8 @@ final class Router extends Handler.Abstract {
 
   /** The maximum number of concurrent requests per user. Event streams are counted separately. */
   static final int MAX_REQUESTS_PER_USER = 8;
+
+  static final String PROBLEM_TYPE = "application/problem+json";
 
   private static final HttpFields SECURITY_HEADERS =
       HttpFields.build()
@@ -78,6 +81,10 @@ final class Router extends Handler.Abstract {
   void post(String path, UserRole role, Endpoint endpoint, String... flags) {
     routes.put(
         new UriTemplatePathSpec(path), new Route("POST", path, role, endpoint, List.of(flags)));
+  }
+
+  boolean isStillAuthenticated(Exchange exchange) {
+    return authentication.isStillValid(exchange.request(), exchange.user());
   }
 
   List<Route> routes() {
@@ -160,21 +167,23 @@ final class Router extends Handler.Abstract {
     int status = response.getStatus();
     HttpFields.Mutable headers = response.getHeaders();
     SECURITY_HEADERS.forEach(headers::put);
-    headers.put(HttpHeader.CONTENT_TYPE, "application/problem+json");
+    headers.put(HttpHeader.CONTENT_TYPE, PROBLEM_TYPE);
     // A challenge would make the browser cover the console's login page with its own prompt.
     if (status == UNAUTHORIZED_401 && !request.getHeaders().contains("X-Requested-With")) {
       headers.put(HttpHeader.WWW_AUTHENTICATE, "Basic realm=\"rulemaker\", charset=\"UTF-8\"");
     } else if (status == TOO_MANY_REQUESTS_429 || status == SERVICE_UNAVAILABLE_503) {
       headers.put(HttpHeader.RETRY_AFTER, "5");
     }
-    String problem =
-        Exchange.JSON
-            .createObjectNode()
-            .put("status", status)
-            .put("title", HttpStatus.getMessage(status))
-            .put("detail", String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE)))
-            .toString();
-    Content.Sink.write(response, true, problem, callback);
+    String detail = String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE));
+    Content.Sink.write(response, true, problem(status, detail).toString(), callback);
     return true;
+  }
+
+  static ObjectNode problem(int status, String detail) {
+    return Exchange.JSON
+        .createObjectNode()
+        .put("status", status)
+        .put("title", HttpStatus.getMessage(status))
+        .put("detail", detail);
   }
 }

@@ -4,15 +4,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
 /**
  * Streams status changes as server-sent events. Each stream ends before the response timeout, and
- * clients reconnect, which authenticates the user again. An unchanged status is confirmed with an
- * {@code alive} event, because a client cannot otherwise tell a quiet cluster from a dead host.
+ * clients reconnect. It ends at once with the user's session or account. An unchanged status is
+ * confirmed with an {@code alive} event, because a client cannot otherwise tell a quiet cluster
+ * from a dead host.
  */
-record StatusStream(Function<User, StateCache> states) implements Router.Endpoint {
+record StatusStream(Function<User, StateCache> states, Predicate<Exchange> isAuthenticated)
+    implements Router.Endpoint {
   private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_INTERVAL_MS = 500;
 
@@ -30,6 +33,10 @@ record StatusStream(Function<User, StateCache> states) implements Router.Endpoin
     String previous = "";
     try {
       while (System.nanoTime() - startNanos < MAX_DURATION_NANOS) {
+        if (!isAuthenticated.test(exchange)) {
+          write(exchange, event("loggedOut", ""));
+          return;
+        }
         String event = currentEvent(user);
         write(exchange, event.equals(previous) ? event("alive", "") : event);
         previous = event;

@@ -168,6 +168,13 @@ public final class Browser implements AutoCloseable {
     }
   }
 
+  /** Enters a command into the field at the top of the console. */
+  void type(String command) throws Exception {
+    value("document.querySelector('header input').focus()");
+    call("Input.insertText", Map.of("text", command));
+    press("Enter", 13);
+  }
+
   /** Sets the viewport size and the preferred color scheme. */
   void setViewport(int width, int height, boolean dark) throws Exception {
     call(

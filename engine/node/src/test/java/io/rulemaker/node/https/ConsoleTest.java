@@ -193,9 +193,9 @@ class ConsoleTest extends HttpsTest {
     open("alice", alicesToken);
     browser.click(".chip", "db");
     browser.await("document.querySelector('.why .chosen')?.innerText.includes('primary-on-n2')");
-    assertEquals("Switch over to n1", texts(".why a.button"));
+    assertEquals("Switch over to n1", texts(".why .command"));
 
-    browser.click(".why a.button", "Switch over to n1");
+    browser.click(".why .command", "Switch over to n1");
     browser.click("dialog button", "Apply");
 
     browser.await("document.querySelector('.node').innerText.includes('promoted')");
@@ -222,7 +222,7 @@ class ConsoleTest extends HttpsTest {
     browser.setViewport(375, 800, false);
     try {
       open("alice", alicesToken);
-      browser.value("location.hash = '#/do/node/attribute/n1/rack=a/password=hunter2'");
+      browser.type("node attribute n1 rack=a password=hunter2");
       browser.click("dialog button", "Apply");
       browser.await("document.querySelector('.toast p')?.offsetWidth > 150");
 
@@ -308,9 +308,7 @@ class ConsoleTest extends HttpsTest {
   @Test
   void previewsTypedCommand() throws Exception {
     open("alice", alicesToken);
-    browser.value("document.querySelector('header input').focus()");
-    browser.call("Input.insertText", Map.of("text", "resource meta db priority=5"));
-    browser.press("Enter", ENTER);
+    browser.type("resource meta db priority=5");
     browser.await(
         "document.querySelector('dialog').textContent.includes('meta attributes of db: priority=5')");
   }
@@ -321,7 +319,7 @@ class ConsoleTest extends HttpsTest {
    */
   private String dryRunError(String command) throws Exception {
     String script =
-        "import('/console/commands.js').then(module => module.execute('%s'.split(' '), true))"
+        "import('/console/commands.js').then(module => module.execute({words: '%s'.split(' ')}))"
             + ".then(result => result.dryRun ? '' : 'not a dry run', error => error.message)";
     return browser.value(script.formatted(command)).asText("no result");
   }
@@ -354,7 +352,7 @@ class ConsoleTest extends HttpsTest {
   @Test
   void disablesApplyButtonWhenPreviewIsRejected() throws Exception {
     open("alice", alicesToken);
-    browser.value("location.hash = '#/do/resource/stop/missing'");
+    browser.type("resource stop missing");
     browser.await("document.querySelector('dialog .problem.bad')?.innerText.includes('missing')");
     assertTrue(browser.value("document.querySelector('dialog .main').disabled").asBoolean());
     browser.errors.removeIf(complaint -> complaint.contains("status of 404"));
@@ -365,13 +363,13 @@ class ConsoleTest extends HttpsTest {
     open("alice", alicesToken);
     assertTrue(node("n1").contains("apache"), node("n1"));
     browser.click(".group > a", "web");
-    browser.click("dialog a.button", "n2");
+    browser.click("dialog .command", "n2");
     browser.await("document.querySelector('dialog .steps li')");
     assertTrue(cluster.receivedCommands.isEmpty(), "the preview changed the cluster");
     browser.click("dialog button", "Apply");
     browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
     assertFalse(node("n1").contains("apache"), node("n1"));
-    browser.click(".toast a", "Undo");
+    browser.click(".toast .command", "Undo");
     browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
@@ -422,7 +420,7 @@ class ConsoleTest extends HttpsTest {
     browser.value("location.hash = '#/resource/a'");
     browser.await("document.querySelector('dialog .why')");
 
-    assertEquals(buttons, texts("dialog a.button"));
+    assertEquals(buttons, texts("dialog .command"));
   }
 
   @Test
@@ -434,7 +432,7 @@ class ConsoleTest extends HttpsTest {
     browser.click(".node h2 a", "n2");
     browser.await("document.querySelector('dialog h1')");
 
-    assertEquals("Confirm that it is powered off", texts("a.button"));
+    assertEquals("Confirm that it is powered off", texts(".command"));
   }
 
   @Test
@@ -473,7 +471,7 @@ class ConsoleTest extends HttpsTest {
     open("vera", verasToken);
     browser.click(".chip", "vip");
     browser.await("document.querySelector('dialog').innerText.includes('IPaddr2')");
-    assertEquals(0, browser.value("document.querySelectorAll('a.button').length").asInt());
+    assertEquals(0, browser.value("document.querySelectorAll('.command').length").asInt());
   }
 
   /** Presses Tab until the element with the given text has the focus, then presses Enter. */
@@ -552,7 +550,7 @@ class ConsoleTest extends HttpsTest {
   void keepButtonConfirmsPendingChange() throws Exception {
     new UnconfirmedChange("0.4", "0.5", 1_795_000_600_000L).writeTo(cluster.cib);
     open("alice", alicesToken);
-    browser.click(".problem a", "Keep the change");
+    browser.click(".problem .command", "Keep the change");
     browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
     assertEquals(List.of(new Command.ConfirmChange()), cluster.receivedCommands);

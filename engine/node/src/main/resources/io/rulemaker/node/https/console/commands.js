@@ -1,7 +1,6 @@
 // Translates CLI commands to API requests. Buttons, suggested remedies and typed commands all use
 // the CLI syntax, so that operators see the command that they could also run in a shell.
 import {h} from './preact.module.js';
-import {path} from './links.js';
 import {post} from './server.js';
 import {t} from './messages.js';
 
@@ -26,6 +25,7 @@ const commands = {
   'configure confirm': ['/configuration/confirm'],
   'configure delete': ['/configuration/delete', all('ids')],
   'configure undo': ['/configuration/undo', one('version')],
+  'configure undo --change': ['/configuration/undo', one('change')],
   'configure undo --policies': ['/policies/undo', one('version')],
   'fence confirm': ['/nodes/confirm-down', node],
   'fence node': ['/nodes/fence', node],
@@ -58,14 +58,19 @@ function fail(message, argument) {
 }
 
 /**
- * Executes a command and returns its ChangeResult. Throws if it is unsupported or fails.
+ * Previews a command or, given the ID of its preview, applies it. Returns its ChangeResult, and
+ * throws if it is unsupported or fails.
  * @param words the arguments, such as ['resource', 'move', 'web', 'n2']
  * @param policies the files for `policy load`, as [{name, text}]
  */
-export async function execute(words, dryRun, policies) {
+export async function execute({words, policies}, previewId) {
   const {endpoint, force, body} = translate(words, policies);
-  return post(`${endpoint}?dryRun=${dryRun}&force=${force}`, body);
+  const confirms = previewId !== undefined;
+  return post(`${endpoint}?dryRun=${!confirms}&force=${force}`, body, confirms ? {'If-Match': `"${previewId}"`} : {});
 }
+
+/** Opens the preview of a command. */
+export const propose = (words, policies) => dispatchEvent(new CustomEvent('propose', {detail: {words, policies}}));
 
 function translate(words, policies) {
   const args = words.filter(word => word !== '--force');
@@ -93,10 +98,11 @@ export function commandButton(state, label, ...words) {
   }
   // Fencing and its confirmation are how a member can regain quorum.
   const allowed = words[0] === 'fence' ? state.user.role === 'operator' && state.connected : canChange(state);
-  return allowed && h('a', {class: 'button', href: path('do', ...words), title: `rulemaker ${words.join(' ')}`}, label);
+  return allowed && h('button', {
+    class: 'button command', type: 'button', title: `rulemaker ${words.join(' ')}`, onClick: () => propose(words),
+  }, label);
 }
 
-/** Returns the command that reverts a change, or null if there is none. */
-export const undoCommand = ({undo}) => undo && (undo.version
-  ? ['configure', 'undo', undo.version]
-  : ['ticket', undo.action.toLowerCase(), undo.ticket]);
+/** Returns the command that reverts one change and keeps all others, or null if there is none. */
+export const undoCommand = ({undo}) => undo?.change ? ['configure', 'undo', '--change', undo.change]
+  : undo?.ticket ? ['ticket', undo.action.toLowerCase(), undo.ticket] : null;

@@ -2,11 +2,12 @@
 import {h, render} from './preact.module.js';
 import {post, subscribe} from './server.js';
 import {cluster, outageNotice} from './cluster.js';
-import {commandButton} from './commands.js';
-import {Dialog} from './dialogs.js';
+import {commandButton, propose} from './commands.js';
+import {Dialog, dialogs} from './dialogs.js';
+import {discardDrafts} from './drafts.js';
 import {Failures} from './failures.js';
 import {incidents, recentTimeline} from './incidents.js';
-import {path} from './links.js';
+import {parts, path} from './links.js';
 import {Login} from './login.js';
 import {Policies} from './policies.js';
 import {Recipes} from './recipes.js';
@@ -21,9 +22,8 @@ const state = {
   error: '', // why the status is unavailable
   filter: '',
   route: [''], // the route of the page, which a dialog may cover
-  policies: [], // the files for a `policy load` command
-  values: [], // recipe arguments, which may be secret and must stay out of the URL
-  draft: null, // the policy in the editor, which outlasts a change of page: {name, text}
+  dialog: null, // the route of that dialog: [kind, name]
+  proposal: null, // the command that awaits confirmation, which may contain secrets: {words, policies}
   done: null, // the last change: {text, undo}
 };
 
@@ -42,6 +42,9 @@ let renderScheduled = false;
 /** Updates the state and schedules rendering. */
 function update(change) {
   Object.assign(state, change);
+  // A tab in the background is not rendered, but its title is visible.
+  const marker = state.status?.problems[0].kind === 'ok' && state.connected ? '' : '● ';
+  document.title = marker + (state.status?.cluster ?? 'Rulemaker');
   if (!renderScheduled) {
     renderScheduled = true;
     requestAnimationFrame(() => {
@@ -55,8 +58,6 @@ function draw() {
   const before = positions();
   render(state.loggedOut ? h(Login) : frame(), document.body);
   animateMoves(before);
-  const marker = state.status?.problems[0].kind === 'ok' && state.connected ? '' : '● ';
-  document.title = marker + (state.status?.cluster ?? 'Rulemaker');
 }
 
 function frame() {
@@ -70,7 +71,7 @@ function frame() {
           t(name || 'cluster')))),
       h('input', {
         type: 'search', placeholder: t('find'), 'aria-label': t('find'), value: state.filter,
-        title: 'resource restart web',
+        title: 'resource restart web', autocomplete: 'off',
         onInput: event => update({filter: event.target.value}),
         onKeyDown: event => event.key === 'Enter' && command(event.target.value),
       }),
@@ -87,12 +88,13 @@ function frame() {
     h('main', {class: state.connected ? '' : 'stale'},
       state.connected && page !== '' && outageNotice(status),
       status && pages[page]({state, update})),
-    status && h(Dialog, {path: location.hash, state, update}),
+    status && h(Dialog, {state, update}),
     state.done && toast(state.done),
   ];
 }
 
 function logOut() {
+  discardDrafts();
   post('/logout', {}).then(() => location.reload(), error => update({done: {text: error.message}}));
 }
 
@@ -106,10 +108,10 @@ function banner({status, silent, error}) {
 }
 
 /**
- * Returns the URL of a member's console. Uses the node name if this page was opened by node name.
+ * Returns the URL of this page on another member, by node name if it was opened by node name.
  */
 function consoleOf(name, {node, hosts}) {
-  const url = new URL(location.origin);
+  const url = new URL(location.hash, location.origin);
   const [first, ...domain] = url.hostname.split('.');
   url.hostname = first === node ? [name, ...domain].join('.') : hosts[name];
   return url.href;
@@ -119,8 +121,8 @@ function consoleOf(name, {node, hosts}) {
 function command(text) {
   const words = text.trim().replace(/^rulemaker\s+/, '').split(/\s+/);
   if (words.length > 1) {
-    update({filter: '', values: words[0] === 'recipe' ? words.splice(3) : []});
-    location.hash = path('do', ...words);
+    update({filter: ''});
+    propose(words);
   }
 }
 
@@ -160,18 +162,25 @@ function animateMoves(before) {
 
 /** Updates the view when the URL changes. A dialog is shown on top of the previous page. */
 function navigate() {
-  const route = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-  update(route[0] in pages ? {route, policies: [], values: []} : {});
+  const route = parts(location.hash);
+  if (Object.hasOwn(pages, route[0])) {
+    update({route, dialog: null, proposal: null});
+  } else if (Object.hasOwn(dialogs, route[0]) && route.length === 2) {
+    update({dialog: route, proposal: null});
+  } else {
+    location.replace(path(...state.route));
+  }
 }
 
 setLanguage(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
 addEventListener('hashchange', navigate);
+addEventListener('propose', ({detail}) => update({proposal: detail}));
 navigate();
 subscribe({
-  user: user => update({user}),
+  user: user => state.loggedOut ? location.reload() : update({user}), // another tab has logged in
   status: status => update({status, connected: true, silent: false, error: ''}),
   unavailable: error => update({connected: false, silent: false, error}),
   alive: () => state.silent && update({connected: !state.error, silent: false}),
-  loggedOut: () => update({loggedOut: true, status: null}),
+  loggedOut: () => update({loggedOut: true, status: null, proposal: null}),
   silent: () => update({connected: false, silent: true}),
 });

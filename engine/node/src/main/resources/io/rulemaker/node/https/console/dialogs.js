@@ -1,85 +1,64 @@
 // Dialogs for a resource, a node, a ticket, a simulated failure, and the preview of a command.
 import {Component, h} from './preact.module.js';
-import {canChange, commandButton, execute, undoCommand} from './commands.js';
+import {canChange, commandButton, propose} from './commands.js';
+import {Confirmation} from './confirm.js';
 import {impact} from './failures.js';
 import {path} from './links.js';
+import {Live} from './live.js';
 import {get} from './server.js';
 import {why} from './why.js';
 import {t} from './messages.js';
 
 /** How each dialog is rendered and which data it loads, by the first segment of the route. */
-const kinds = {
-  resource: {draw: resourceDialog, load: ([id]) => get(`/resources/${encodeURIComponent(id)}/explanation`)},
+export const dialogs = {
+  resource: {draw: resourceDialog, load: id => get(`/resources/${encodeURIComponent(id)}/explanation`)},
   node: {draw: nodeDialog, load: loadNode},
-  ticket: {draw: ticketDialog},
-  failure: {draw: failureDialog},
-  do: {draw: commandDialog, load: (command, state) => run(command, state, true)},
+  ticket: {draw: ticketDialog, load: () => null},
+  failure: {draw: failureDialog, load: () => get('/resilience')},
 };
 
-const run = (command, {values, policies}, dryRun) =>
-  execute(command[0] === 'recipe' ? [...command, ...values] : command, dryRun, policies);
-
-/** Shows the dialog for the route: #/resource/ID, #/node/NAME, #/do/COMMAND and so on. */
+/** Shows the proposed command, or else the dialog for the route, such as #/resource/ID. */
 export class Dialog extends Component {
   componentDidMount() {
-    this.opened();
+    this.componentDidUpdate();
   }
 
-  componentDidUpdate(before) {
-    if (before.path !== this.props.path) {
-      this.opened();
-    }
-  }
-
-  async opened() {
-    const route = this.props.path;
-    const [kind, ...names] = route.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-    this.setState({kind, names, data: null, error: ''});
-    if (!(kind in kinds)) {
+  componentDidUpdate() {
+    const {proposal, dialog} = this.props.state;
+    if (!proposal && !dialog) {
       this.element.close();
-      return;
-    }
-    if (!this.element.open) {
+    } else if (!this.element.open) {
       this.element.showModal();
     }
-    try {
-      const data = await kinds[kind].load?.(names, this.props.state);
-      if (this.props.path === route) {
-        this.setState({data});
-      }
-    } catch (error) {
-      this.setState({error: error.message});
-    }
-  }
-
-  async apply(command) {
-    this.setState({busy: true});
-    try {
-      const result = await run(command, this.props.state, false);
-      this.props.update({done: {text: result.messages.at(-1), undo: undoCommand(result)}});
-      this.leave();
-    } catch (error) {
-      this.setState({error: error.message});
-    }
-    this.setState({busy: false});
   }
 
   /** Returns to the page behind the dialog. */
-  leave() {
-    location.hash = path(...this.props.state.route);
+  leave(change) {
+    const {state, update} = this.props;
+    update({proposal: null, dialog: null, ...change});
+    location.hash = path(...state.route);
   }
 
-  render({state}, {kind, names, data, error, busy}) {
+  render({state, update}) {
+    const {proposal, dialog} = state;
     return h('dialog', {
       ref: element => { this.element = element; },
-      onClose: () => { if (kind in kinds && this.props.path === location.hash) { this.leave(); } },
+      onClose: () => (state.proposal || state.dialog) && !this.element.open && this.leave(),
       onClick: event => { if (event.target === this.element) { this.element.close(); } },
-    }, kind in kinds && h('div', {},
+    }, (proposal || dialog) && h('div', {},
       h('button', {class: 'close', 'aria-label': t('close'), onClick: () => this.element.close()}, '×'),
-      kinds[kind].draw(names, state, data, {
-        error, busy, apply: command => this.apply(command), leave: () => this.leave(),
-      }),
-      error && h('p', {class: 'problem bad'}, error)));
+      proposal
+        ? h(Confirmation, {
+          key: proposal, proposal, connected: state.connected,
+          onApplied: done => this.leave({done}), onCancel: () => update({proposal: null}),
+        })
+        : h(Live, {
+          key: dialog.join('/'), revision: state.status, load: () => dialogs[dialog[0]].load(dialog[1], state),
+          draw: (data, error) => [
+            dialogs[dialog[0]].draw(dialog[1], state, data, error),
+            (error || !state.connected) && h('p', {class: 'problem bad'}, error || t('disconnected')),
+          ],
+        })));
   }
 }
 
@@ -87,7 +66,7 @@ export class Dialog extends Component {
 const actions = (state, ...all) => h('nav', {'aria-label': t('actions')},
   all.map(([applies, label, ...command]) => applies && commandButton(state, t(label), ...command)));
 
-function resourceDialog([id], state, data, {error}) {
+function resourceDialog(id, state, data, error) {
   // The explanation of a cloned primitive is that of its clone.
   const lineage = find(state.status.resources, data?.resource ?? id);
   return [
@@ -135,7 +114,7 @@ function relations(all) {
   ]));
 }
 
-async function loadNode([name], {status, user}) {
+async function loadNode(name, {status, user}) {
   const [report, values] = await Promise.all([
     status.survival && get('/resilience'),
     user.role === 'operator' && get(`/nodes/${encodeURIComponent(name)}/attributes`),
@@ -149,7 +128,7 @@ const attributes = values => Object.entries(values).map(([kind, pairs]) => Objec
   h('dl', {class: kind}, Object.entries(pairs).map(([name, value]) => [h('dt', {}, name), h('dd', {}, value)])),
 ]);
 
-function nodeDialog([name], state, data) {
+function nodeDialog(name, state, data) {
   const {status} = state;
   const {report, values} = data ?? {};
   const node = status.nodes.find(each => each.name === name);
@@ -176,7 +155,7 @@ function nodeActions({name, online, unclean, unknown, standby, maintenance}, for
     [!online && !(name in status.hosts), 'delete', 'configure', 'delete', name]);
 }
 
-function ticketDialog([id], state) {
+function ticketDialog(id, state) {
   const ticket = state.status.tickets.find(each => each.id === id);
   return [
     h('h1', {}, id, h('small', {}, t(ticket?.granted ? 'granted' : 'revoked'))),
@@ -191,53 +170,17 @@ function valueForm(what, id, kinds) {
     onSubmit: event => {
       event.preventDefault();
       const {kind, value} = event.target.elements;
-      location.hash = path('do', what, ...kind.value.split(' '), id, value.value.trim());
+      propose([what, ...kind.value.split(' '), id, value.value.trim()]);
     },
   },
     h('select', {name: 'kind', 'aria-label': t('set')}, kinds.map(kind => h('option', {}, kind))),
-    h('input', {name: 'value', required: true, pattern: '\\s*[^=\\s]+=.*', placeholder: 'name=value', 'aria-label': 'name=value'}),
+    h('input', {name: 'value', required: true, pattern: '\\s*[^=\\s]+=.*', autocomplete: 'off', placeholder: 'name=value', 'aria-label': 'name=value'}),
     h('button', {class: 'button'}, t('set')));
 }
 
-function failureDialog([name], state) {
-  const forecast = state.report?.forecasts.find(each => each.failure === name);
+function failureDialog(name, state, report) {
+  const forecast = report?.forecasts.find(each => each.failure === name);
   return [h('h1', {}, name), forecast && impact(forecast, state)];
-}
-
-function commandDialog(command, state, preview, {error, busy, apply, leave}) {
-  const {fenced, effects, actions: transition, reasons} = preview?.prediction ?? {};
-  return [
-    h('h1', {}, t('confirmChange')),
-    h('p', {}, h('code', {}, `rulemaker ${command.join(' ')}`)),
-    !preview && !error && h('p', {class: 'facts'}, t('simulating')),
-    preview && h('ul', {class: 'steps'},
-      fenced.map(node => h('li', {class: 'bad'}, t('isFenced', node))),
-      effects.map(effect => h('li', {class: effect.change}, consequence(effect))),
-      fenced.length + effects.length === 0 && h('li', {}, t('nothingMoves'))),
-    preview && h('details', {},
-      h('summary', {}, t('details')),
-      h('pre', {}, [...preview.messages, ...transition, ...reasons].join('\n'))),
-    preview?.warnings.length > 0 &&
-      h('ul', {class: 'problem warn'}, preview.warnings.map(warning => h('li', {}, warning))),
-    h('nav', {},
-      h('button', {class: 'button main', disabled: !preview || busy, onClick: () => apply(command)},
-        t(busy ? 'applying' : 'apply')),
-      h('button', {class: 'button', onClick: leave}, t('cancel'))),
-  ];
-}
-
-function consequence({service, change, from, to, downtimeSeconds}) {
-  if (change === 'spreads') {
-    const [left, joined] = [from.filter(node => !to.includes(node)), to.filter(node => !from.includes(node))];
-    return [
-      left.length > 0 && t('leaves', service, left.join(', ')),
-      joined.length > 0 && t('starts', service, '', joined.join(', ')),
-    ].filter(Boolean).join('; ');
-  }
-  return [
-    t(change, service, from.join(', '), to.join(', ')),
-    downtimeSeconds > 0 && h('small', {}, ' ' + t('downtime', downtimeSeconds)),
-  ];
 }
 
 const baseId = resource => resource.id.replace(/:\d+$/, '');

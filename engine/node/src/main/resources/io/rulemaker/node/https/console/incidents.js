@@ -1,31 +1,26 @@
 // The recent timeline, and the incident reports.
-import {Component, h} from './preact.module.js';
+import {h} from './preact.module.js';
 import {commandButton} from './commands.js';
 import {path} from './links.js';
+import {Live} from './live.js';
 import {get} from './server.js';
 import {seconds, Timeline} from './timeline.js';
 import {t} from './messages.js';
 
-/** Loads a path of the API and renders the response. */
-class Loaded extends Component {
-  componentDidMount() {
-    get(this.props.from).then(
-      data => this.setState({data}), error => this.setState({error: error.message}));
-  }
+/** Renders the response of a path of the API, and keeps it as current as `revision`. */
+const loaded = ({key, from, revision, draw, optional}) => h(Live, {
+  key, revision, load: () => get(from),
+  draw: (data, error) => data ? draw(data)
+    : !optional && h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading')),
+});
 
-  render({draw, optional}, {data, error}) {
-    return data ? draw(data)
-      : !optional && h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
-  }
-}
-
-export const recentTimeline = () => h(Loaded, {
-  key: 'timeline', from: '/timeline', draw: ({timeline}) => h(Timeline, {timeline}),
+export const recentTimeline = ({state}) => loaded({
+  key: 'timeline', from: '/timeline', revision: state.status, draw: ({timeline}) => h(Timeline, {timeline}),
 });
 
 /** Shows what the agent printed for each failed action of the status. */
-export const agentOutput = failures => h(Loaded, {
-  key: JSON.stringify(failures), from: '/timeline', optional: true,
+export const agentOutput = failures => loaded({
+  key: 'output', revision: JSON.stringify(failures), from: '/timeline', optional: true,
   draw: ({timeline}) => failures.map(({op_key: key, task, node}) => {
     const resource = key.slice(0, key.lastIndexOf(`_${task}_`));
     const event = timeline.events.findLast(each => each.subject === resource
@@ -39,12 +34,12 @@ export const agentOutput = failures => h(Loaded, {
 export function incidents({state}) {
   const [, id] = state.route;
   return id
-    ? h(Loaded, {
-      key: id, from: '/incidents/' + encodeURIComponent(id),
+    ? loaded({
+      key: id, revision: state.status, from: '/incidents/' + encodeURIComponent(id),
       draw: ({timeline, incidents: [incident]}) => [incidentReport(incident, state), h(Timeline, {timeline, eventsFirst: true})],
     })
-    : h(Loaded, {
-      key: 'incidents', from: '/timeline', draw: all => all.incidents.length === 0
+    : loaded({
+      key: 'incidents', revision: state.status, from: '/timeline', draw: all => all.incidents.length === 0
         ? h('p', {class: 'problem ok'}, h('b', {}, t('noIncidents')))
         : h('ul', {class: 'incidents'}, all.incidents.map(incident =>
           h('li', {}, h('a', {href: path('incidents', incident.id)},

@@ -1,7 +1,8 @@
 // The active custom policies and their conclusions, and an editor for trying a policy.
 import {Component, h} from './preact.module.js';
-import {canChange, commandButton} from './commands.js';
-import {path} from './links.js';
+import {canChange, commandButton, propose} from './commands.js';
+import {drafts, saveDrafts} from './drafts.js';
+import {Live} from './live.js';
 import {get, post} from './server.js';
 import {t} from './messages.js';
 
@@ -16,26 +17,6 @@ end
 `;
 
 export class Policies extends Component {
-  componentDidMount() {
-    this.load();
-  }
-
-  componentDidUpdate() {
-    this.load();
-  }
-
-  async load() {
-    const version = this.props.state.status.version.split('.').slice(0, 2).join('.');
-    if (version !== this.version) {
-      this.version = version;
-      try {
-        this.setState({policies: await get('/policies')});
-      } catch (error) {
-        this.setState({error: error.message});
-      }
-    }
-  }
-
   /** Shows how the policy would change the current decision, without loading it. */
   async tryIt() {
     this.setState({difference: {pending: true}});
@@ -47,16 +28,35 @@ export class Policies extends Component {
   }
 
   files() {
-    return [this.props.state.draft ?? {name: 'site.drl', text: EXAMPLE}];
+    return [drafts().policies[0] ?? {name: 'site.drl', text: EXAMPLE}];
   }
 
   edit(change) {
-    this.props.update({draft: {...this.files()[0], ...change}});
+    this.save([{...this.files()[0], ...change}, ...drafts().policies.slice(1)]);
+  }
+
+  /** Puts a policy, or the draft of that name, into the editor. Other drafts stay unless they are active. */
+  open({name, text}, active) {
+    const kept = drafts().policies.filter(draft => !active.some(each => each.name === draft.name && each.text === draft.text));
+    const opened = kept.find(draft => draft.name === name) ?? {name, text};
+    this.save([opened, ...kept.filter(draft => draft !== opened)]);
+  }
+
+  save(policies) {
+    saveDrafts({policies});
     this.setState({difference: null});
   }
 
-  render({state, update}, {policies, error, difference}) {
+  render({state}) {
+    return h(Live, {
+      revision: state.status, load: () => get('/policies'), draw: (policies, error) => this.page(policies, error),
+    });
+  }
+
+  page(policies, error) {
+    const {props: {state}, state: {difference}} = this;
     const [{name, text}] = this.files();
+    const others = drafts().policies.slice(1);
     return [
       error && h('p', {class: 'problem bad'}, error),
       policies?.length === 0 && h('p', {class: 'facts'}, t('builtInOnly')),
@@ -64,7 +64,7 @@ export class Policies extends Component {
         h('h2', {}, policy.name),
         // A local policy, which is named by its path, can be changed only on its host.
         state.user.role === 'operator' && !policy.name.includes('/') && h('nav', {},
-          h('button', {class: 'button', onClick: () => this.edit({text: policy.text, name: policy.name})}, t('edit')),
+          h('button', {class: 'button', onClick: () => this.open(policy, policies)}, t('edit')),
           commandButton(state, t('remove'), 'policy', 'remove', policy.name)),
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
           rule.conclusions.length === 0 ? h('small', {}, ' ' + t('noConclusions'))
@@ -73,6 +73,8 @@ export class Policies extends Component {
         class: 'rule', onSubmit: event => { event.preventDefault(); this.tryIt(); },
       },
         h('h2', {}, t('tryRule')),
+        others.length > 0 && h('nav', {}, t('drafts'), others.map(draft =>
+          h('button', {class: 'button', type: 'button', onClick: () => this.open(draft, policies ?? [])}, draft.name))),
         h('input', {
           value: name, required: true, pattern: '[A-Za-z0-9][\\w.\\-]*\\.drl', 'aria-label': t('fileName'),
           onInput: event => this.edit({name: event.target.value}),
@@ -87,7 +89,7 @@ export class Policies extends Component {
           h('button', {class: 'button main'}, t('tryIt')),
           canChange(state) && h('button', {
             class: 'button', type: 'button',
-            onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load'); },
+            onClick: () => propose(['policy', 'load'], this.files()),
           }, t('load')))),
     ];
   }

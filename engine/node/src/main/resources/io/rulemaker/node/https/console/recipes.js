@@ -1,7 +1,7 @@
 // Forms that configure a common application from a recipe.
 import {Component, h} from './preact.module.js';
-import {canChange} from './commands.js';
-import {path} from './links.js';
+import {canChange, propose} from './commands.js';
+import {drafts, saveDrafts} from './drafts.js';
 import {get} from './server.js';
 import {t} from './messages.js';
 
@@ -15,8 +15,12 @@ export class Recipes extends Component {
   preview(name, form) {
     const values = [...new FormData(form)].filter(([, value]) => value !== '')
       .map(([key, value]) => `${key}=${value}`);
-    this.props.update({values}); // not in the URL, because they may include a password
-    location.hash = path('do', 'recipe', 'apply', name);
+    propose(['recipe', 'apply', name, ...values]);
+  }
+
+  save(name, form) {
+    const typed = [...form.elements].filter(field => field.type === 'text').map(field => [field.name, field.value]);
+    saveDrafts({recipes: {...drafts().recipes, [name]: Object.fromEntries(typed)}});
   }
 
   render({state}, {recipes, error}) {
@@ -31,10 +35,15 @@ export class Recipes extends Component {
         prepare && h('p', {}, h('small', {}, t('prepare')), ' ', prepare),
         canChange(state) && h('form', {
           onSubmit: event => { event.preventDefault(); this.preview(name, event.target); },
+          onInput: event => this.save(name, event.currentTarget),
         },
           Object.entries(parameters).map(([key, parameter]) => h('label', {key},
             h('span', {}, key, h('small', {}, ' ' + parameter.about)),
-            h('input', {name: key, required: parameter.default === null, placeholder: parameter.default}))),
+            h('input', {
+              name: key, required: parameter.default === null, placeholder: parameter.default,
+              defaultValue: drafts().recipes[name]?.[key],
+              ...parameter.is.toLowerCase() === 'password' && {type: 'password', autocomplete: 'new-password'},
+            }))),
           h('nav', {}, h('button', {class: 'button main'}, t('preview'))))));
   }
 }

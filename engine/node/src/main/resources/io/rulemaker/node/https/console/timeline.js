@@ -20,13 +20,12 @@ const REPEATABLE = /\b(Restart|Reload) /;
  * @param eventsFirst whether the events come before the chart, in chronological order
  */
 export class Timeline extends Component {
-  constructor({timeline}) {
-    super();
-    const {fromMs, toMs, events, actions} = timeline;
+  /** Follows the latest event, unless the user has selected another time. */
+  static getDerivedStateFromProps({timeline: {fromMs, toMs, events, actions}}, {at, last: before}) {
     const last = Math.max(fromMs, ...events.map(each => each.atMs), ...actions.map(action => action.toMs));
     const long = toMs - fromMs > 600000;
-    this.state = {
-      at: last, from: long ? last - 60000 : fromMs, to: long ? last + 10000 : Math.max(toMs, fromMs + 1),
+    return at !== before || last === before ? null : {
+      at: last, last, from: long ? last - 60000 : fromMs, to: long ? last + 10000 : Math.max(toMs, fromMs + 1),
     };
   }
 

@@ -1,0 +1,11 @@
+// What the operator has typed but not applied. It belongs to this tab, and survives a reload.
+
+const KEY = 'drafts';
+
+/** Returns {policies: [{name, text}], recipes: {RECIPE: {PARAMETER: value}}}; the first policy is in the editor. */
+export const drafts = () => ({policies: [], recipes: {}, ...JSON.parse(sessionStorage.getItem(KEY))});
+
+/** Replaces some kinds of drafts. They must contain no password. */
+export const saveDrafts = change => sessionStorage.setItem(KEY, JSON.stringify({...drafts(), ...change}));
+
+export const discardDrafts = () => sessionStorage.removeItem(KEY);
