@@ -35,7 +35,7 @@ class TwoOperatorsTest {
         node n1
         node n2
         property stonith-enabled=false
-        primitive web ocf:heartbeat:Dummy
+        primitive web ocf:heartbeat:Dummy op monitor interval=5s
         location home web 100: n1
         """;
     cluster.carriesOut = true;
@@ -72,6 +72,14 @@ class TwoOperatorsTest {
 
   private ChangeResult assertOutdated(Change change, String previewId) {
     return assertThrows(PreviewOutdatedException.class, () -> confirm(change, previewId)).preview();
+  }
+
+  @Test
+  void previewListsACanceledMonitorOnce() {
+    ChangeResult preview =
+        admin.apply(set("maintenance-mode", "true"), ChangeOptions.DEFAULT.withDryRun(true));
+
+    assertEquals(List.of("Cancel     web ( n1 ) monitor every 5s"), preview.prediction().actions());
   }
 
   @Test

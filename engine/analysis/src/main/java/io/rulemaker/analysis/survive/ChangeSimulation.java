@@ -40,6 +40,7 @@ public final class ChangeSimulation {
   private final List<String> reasons = new ArrayList<>();
 
   private final Set<List<String>> blocked = new HashSet<>();
+  private final Set<String> monitorChanges = new HashSet<>();
   private Map<String, Set<String>> after;
 
   /**
@@ -84,7 +85,7 @@ public final class ChangeSimulation {
                         || blocked.add(List.of(row.kind(), row.resource().id, row.details())))
             .toList();
     actions.addAll(new TransitionSummary(summary.fencings(), rows).lines());
-    actions.addAll(monitorChanges(decision));
+    monitorChanges(decision).stream().filter(monitorChanges::add).forEach(actions::add);
   }
 
   /**

@@ -125,12 +125,18 @@ final class FailureSimulation implements SimulationListener {
         break; // The cluster would retry the fencing forever.
       }
       cluster = simulation.advance(cluster.get());
-      if (cluster.isPresent() && executable.actions().stream().allMatch(GraphAction::isPseudo)) {
+      if (cluster.isPresent()
+          && executable.actions().stream().allMatch(FailureSimulation::isInert)) {
         // Only a guest that went down with its host can have changed.
         return ServiceLocations.of(cluster.get());
       }
     }
     return services;
+  }
+
+  /** A simulated cancellation stays in the history, so every later decision would repeat it. */
+  private static boolean isInert(GraphAction action) {
+    return action.isPseudo() || action.is(Task.CANCEL);
   }
 
   /** When an action begins and ends, in seconds since the failure. */
