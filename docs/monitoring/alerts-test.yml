@@ -218,6 +218,17 @@ tests:
               summary: demo has been in maintenance mode for 4 hours, so no failover can occur
   - interval: 1m
     input_series:
+      - {series: 'rulemaker_stop_all_resources{job="demo"}', values: '1x70'}
+    alert_rule_test:
+      - {eval_time: 30m, alertname: AllResourcesStopped, exp_alerts: []}
+      - eval_time: 1h
+        alertname: AllResourcesStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, job: demo}
+            exp_annotations:
+              summary: demo has had stop-all-resources set for an hour
+  - interval: 1m
+    input_series:
       - {series: 'rulemaker_node_standby{job="demo", node="n2"}', values: '1x1450'}
     alert_rule_test:
       - {eval_time: 23h, alertname: NodeStandbyTooLong, exp_alerts: []}

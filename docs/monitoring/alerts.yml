@@ -123,6 +123,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} has been in maintenance mode for 4 hours, so no failover can occur"
+      - alert: AllResourcesStopped
+        expr: max by (job) (rulemaker_stop_all_resources) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has had stop-all-resources set for an hour"
       - alert: NodeStandbyTooLong
         expr: max by (job, node) (rulemaker_node_standby) == 1
         for: 1d

@@ -213,6 +213,8 @@ public final class Metrics {
   private void configuration() {
     gauge("maintenance_mode", "Whether the whole cluster is in maintenance mode.")
         .flag(cluster.options().maintenanceMode);
+    gauge("stop_all_resources", "Whether the property stop-all-resources is set.")
+        .flag(cluster.options().stopAllResources);
     gauge("fencing_enabled", "Whether fencing is enabled.").flag(cluster.options().fencingEnabled);
     CibVersion version = CibVersion.of(state.cib());
     gauge("configuration_admin_epoch", "The admin_epoch of the CIB.").value(version.adminEpoch());
