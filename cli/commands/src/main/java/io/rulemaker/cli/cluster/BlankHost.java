@@ -71,7 +71,6 @@ final class BlankHost {
       return false;
     }
     output.progress("Waiting for the other hosts to run this command.");
-    output.progress(IF_WIPED.formatted(plan.node()));
     boolean founder = plan.node().equals(plan.founder());
     try (SetupServer server = founder ? SetupServer.ofFounder(plan, output) : null) {
       while (!plan.isOverdue()) {
@@ -217,11 +216,11 @@ final class BlankHost {
       server.rollCall().missing().forEach(host -> obstacles.putIfAbsent(host, absent));
     }
     return TIMEOUT.exception(
-        "Timed out, and nothing was changed. %s. A new cluster needs this command on all listed"
+        "Timed out, and nothing was changed. %sA new cluster needs this command on all listed"
             + " hosts at the same time. %s",
         obstacles.entrySet().stream()
-            .map(each -> each.getKey() + ": " + each.getValue())
-            .collect(Collectors.joining("; ")),
+            .map(each -> each.getKey() + ": " + each.getValue() + ". ")
+            .collect(Collectors.joining()),
         IF_WIPED.formatted(plan.node()));
   }
 }

@@ -14,6 +14,7 @@ import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.transport.jgroups.RunningMembers;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ public final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Create the cluster even if this host cannot use its addresses yet, or a listed member is already running.")
+          "Create the cluster even if this host cannot use its addresses yet, or a member is already running.")
   private boolean force;
 
   @Mixin private BrokerOptions brokers;
@@ -173,12 +174,26 @@ public final class InitCommand implements Callable<Integer> {
             .flatMap(member -> member.getValue().stream())
             .map(address -> HostPort.parse(address).resolve())
             .toList();
-    Optional<String> running = RunningMembers.answeringAt(others);
+    Optional<String> running = RunningMembers.answeringAt(others).or(() -> caller(config));
     if (running.isPresent()) {
       throw ALREADY_EXISTS.exception(
           "'%1$s' is already a running member of a cluster. To join that cluster, run 'rulemaker"
               + " cluster invite %2$s --new-key' there. Use --force to create another cluster.",
           running.get(), config.node());
+    }
+  }
+
+  /** Finds a member that is not listed. Hosts on the loopback interface are not reinstalled. */
+  private static Optional<String> caller(NodeConfig config) {
+    List<InetSocketAddress> own =
+        config.addresses().stream()
+            .map(address -> HostPort.parse(address).resolve())
+            .filter(address -> !address.isUnresolved() && !address.getAddress().isLoopbackAddress())
+            .toList();
+    try {
+      return own.isEmpty() ? Optional.empty() : RunningMembers.awaitCaller(own);
+    } catch (IOException e) {
+      return Optional.empty(); // The service reports an address that it cannot use.
     }
   }
 

@@ -39,10 +39,12 @@ class WipedHostsLabTest {
         assertTrue(output.contains("'node3' is running") && output.endsWith("exit 108\n"), output);
         lab.script(host, "test ! -e /etc/rulemaker/node.yaml");
       }
-      var init = lab.attempt("node1", "sh", "-c", "rulemaker cluster init " + ALL + " 2>&1");
-      assertEquals(ExitCodes.EXISTS, init.exitCode(), init.output());
-      assertTrue(init.output().contains("invite node1 --new-key"), init.output());
-      lab.script("node1", "test ! -e /etc/rulemaker/node.yaml");
+      for (String members : List.of(ALL, "demo node1=10.77.0.1")) {
+        var init = lab.attempt("node1", "sh", "-c", "rulemaker cluster init " + members + " 2>&1");
+        assertEquals(ExitCodes.EXISTS, init.exitCode(), init.output());
+        assertTrue(init.output().contains("invite node1 --new-key"), init.output());
+        lab.script("node1", "test ! -e /etc/rulemaker/node.yaml");
+      }
     }
   }
 }
