@@ -29,11 +29,14 @@ public final class ConfigurationChanges {
 
   /** Sets cluster properties. A null value removes the property. */
   public static Change setProperties(Map<String, String> values) {
-    return Change.edit(
-        (edit, state) -> {
-          values.forEach(edit::property);
-          return "Updated the cluster properties: " + ValueSet.describe(values);
-        });
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              values.forEach(
+                  (name, value) ->
+                      UpgradeChanges.setProperty(context, edit, state.cib(), name, value));
+              return "Updated the cluster properties: " + ValueSet.describe(values);
+            });
   }
 
   /** Applies one crmsh statement, given as its verb and at least one more word (L-40). */

@@ -16,6 +16,7 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.status.NodeState;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class UpgradeChanges {
       Upgrade running = Upgrade.of(state.cib()).orElse(null);
       if (running != null) {
         context.note("An upgrade to " + running.program() + " is in progress.");
-        if (running.phase() != Upgrade.Phase.MEMBERS && !Upgrade.isInMaintenance(state.cib())) {
+        if (!Upgrade.isInMaintenance(state.cib())) {
           store(context, running, "Enabled maintenance mode again");
         }
         return;
@@ -70,10 +71,29 @@ public final class UpgradeChanges {
     }
   }
 
+  /** Prepares an edit that 'configure undo' skips, because it would begin the upgrade again. */
+  private static ChangeContext step(ChangeContext context) {
+    context.purpose(ChangePurpose.Kind.AUTOMATIC, null);
+    return context.dependOnWholeConfiguration();
+  }
+
+  /**
+   * Sets a cluster property. An upgrade needs maintenance mode, so during one, a request for that
+   * property takes effect at its end.
+   */
+  static void setProperty(
+      ChangeContext context, ConfigurationEdit edit, Element cib, String name, String value) {
+    if (name.equals(MAINTENANCE) && Upgrade.of(cib).isPresent() && Upgrade.isInMaintenance(cib)) {
+      edit.property(FORMER_MAINTENANCE, Boolean.toString(Booleans.isTrue(value)));
+      context.warn("warning: an upgrade is in progress; " + MAINTENANCE + " changes when it ends");
+    } else {
+      edit.property(name, value);
+    }
+  }
+
   private static void store(ChangeContext context, Upgrade upgrade, String description)
       throws EditException {
-    context
-        .dependOnWholeConfiguration()
+    step(context)
         .editUnvalidated(
             (edit, state) -> {
               if (Upgrade.of(state.cib()).isEmpty()) {
@@ -89,8 +109,7 @@ public final class UpgradeChanges {
   /** Begins the next phase, or ends the upgrade after the last one, unless that has happened. */
   public static Change advance(Upgrade completed) {
     return context ->
-        context
-            .dependOnWholeConfiguration()
+        step(context)
             .editUnvalidated(
                 (edit, state) -> {
                   Upgrade next = completed.next().orElse(null);
@@ -112,8 +131,7 @@ public final class UpgradeChanges {
   /** Ends an upgrade that waits for a host. Services that have switched keep their release. */
   public static Change abandon() {
     return context ->
-        context
-            .dependOnWholeConfiguration()
+        step(context)
             .editUnvalidated(
                 (edit, state) -> {
                   if (Upgrade.of(state.cib()).isPresent()) {

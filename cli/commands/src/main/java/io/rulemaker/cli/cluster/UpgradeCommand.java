@@ -101,8 +101,8 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
     if (!ConvergenceWaiter.poll(seconds, () -> serviceHasSwitched() || hasEnded())) {
       throw TIMEOUT.exception(
-          "The upgrade still waits for %s. The cluster stays in maintenance mode, and completes the"
-              + " upgrade when it can. To end it now, run 'rulemaker cluster upgrade --abandon'.",
+          "The upgrade still waits for %s. The cluster completes it as soon as it can."
+              + " To end it now, run 'rulemaker cluster upgrade --abandon'.",
           awaited);
     } else if (serviceHasSwitched()) {
       return continueWithNewRelease();
@@ -125,7 +125,8 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
     session.output.show(
         Map.of("changed", changed),
-        "The services of this host use the installed release when you restart them.");
+        (session.options().dryRun() ? "[dry run] " : "")
+            + "The services of this host use the installed release when you restart them.");
   }
 
   private boolean hasEnded() {

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.UpgradeChanges;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
@@ -123,10 +125,57 @@ class UpgradeTest extends LiveConnectionTest {
     begin();
     advance(upgrade());
 
-    ok("property", "set", "--force", "maintenance-mode=false");
+    advance(upgrade());
+
+    admin().apply(endMaintenance(), ChangeOptions.DEFAULT.withForce(true));
     assertFalse(restarts(true));
+    assertTrue(upgrade().waitingFor(cluster.state()).orElseThrow().contains("maintenance mode"));
 
     begin();
     assertTrue(restarts(true));
+  }
+
+  private static Change endMaintenance() {
+    return ConfigurationChanges.define(List.of("property", "maintenance-mode=false"));
+  }
+
+  @Test
+  void refusesConfigurationThatWouldStallTheUpgrade() {
+    report(PENDING, PENDING);
+    begin();
+
+    AdminException refusal =
+        assertThrows(
+            AdminException.class, () -> admin().apply(endMaintenance(), ChangeOptions.DEFAULT));
+
+    assertTrue(refusal.getMessage().contains("upgrade is in progress"), refusal::getMessage);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void maintenanceModeThatIsSetMeanwhileAppliesAfterwards(boolean wanted) {
+    ok("property", "set", "--force", "maintenance-mode=" + !wanted);
+    report(PENDING, PENDING);
+    begin();
+
+    ok("property", "set", "maintenance-mode=" + wanted);
+    assertTrue(Upgrade.isInMaintenance(cluster.cib));
+    admin().apply(UpgradeChanges.abandon(), ChangeOptions.DEFAULT);
+
+    assertEquals(wanted, Upgrade.isInMaintenance(cluster.cib));
+  }
+
+  @Test
+  void undoSkipsTheStepsOfAnUpgrade() {
+    ok("property", "set", "batch-limit=1");
+    ok("property", "set", "batch-limit=2");
+    report(PENDING, PENDING);
+    begin();
+    admin().apply(UpgradeChanges.abandon(), ChangeOptions.DEFAULT);
+
+    ok("configure", "undo");
+
+    assertEquals(Optional.empty(), Upgrade.of(cluster.cib));
+    assertEquals("1", Cibs.properties(cluster.cib).get("batch-limit"));
   }
 }

@@ -8,6 +8,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.status.Upgrade;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
@@ -249,6 +250,7 @@ public final class ChangeContext {
       IntegrityCheck.require(state::cib, edit.result());
       if (validation != Validation.NONE && !options.force()) {
         WatchdogGuard.require(connection, state, edit.result());
+        Upgrade.requireMaintenance(state.cib(), edit.result());
       }
       if (validation == Validation.FULL) {
         validate(state, edit.result(), attempt == 1);

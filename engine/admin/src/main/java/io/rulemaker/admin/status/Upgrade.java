@@ -1,5 +1,7 @@
 package io.rulemaker.admin.status;
 
+import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
+
 import com.google.common.base.Enums;
 import com.google.common.base.Splitter;
 import io.rulemaker.admin.common.Cibs;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public record Upgrade(Phase phase, String program, List<String> nodes) {
   public static final String PROPERTY = ClusterProperties.UPGRADE;
   private static final int MAX_LISTED = 10;
+  private static final String NO_MAINTENANCE =
+      "maintenance mode; run 'rulemaker cluster upgrade' again";
 
   /** Each phase is committed before the next one begins. */
   public enum Phase {
@@ -65,6 +69,19 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
         && isInMaintenance(cib);
   }
 
+  /** Throws {@code AdminException} if a configuration would stall an upgrade in progress. */
+  public static void requireMaintenance(Element cib, Element configuration) {
+    if (of(cib).isEmpty() || !isInMaintenance(cib)) {
+      return;
+    }
+    Element changed = Cibs.with(cib, configuration);
+    if (of(changed).isPresent() && !isInMaintenance(changed)) {
+      throw CONDITION_NOT_MET.exception(
+          "Cannot end maintenance mode, nothing was changed: an upgrade is in progress. Wait for it"
+              + " with 'rulemaker cluster upgrade', or end it with --abandon.");
+    }
+  }
+
   public static boolean isInMaintenance(Element cib) {
     return ClusterProperties.of(cib, Cibs.nowSeconds()).options().maintenanceMode;
   }
@@ -74,7 +91,7 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
     if (state.leader() == null || !state.quorate()) {
       return Optional.of("a quorum");
     } else if (phase != Phase.MEMBERS && !isInMaintenance(state.cib())) {
-      return Optional.of("maintenance mode; run 'rulemaker cluster upgrade' again");
+      return Optional.of(NO_MAINTENANCE);
     }
     ClusterReleases releases = ClusterReleases.of(state);
     List<String> configured = Cibs.nodeNames(state.cib());
@@ -83,7 +100,9 @@ public record Upgrade(Phase phase, String program, List<String> nodes) {
             .filter(configured::contains)
             .filter(node -> !isReady(NodeState.of(state.cib(), node), releases.nodes().get(node)))
             .toList();
-    if (!late.isEmpty()) {
+    if (!late.isEmpty() && !isInMaintenance(state.cib())) {
+      return Optional.of(NO_MAINTENANCE);
+    } else if (!late.isEmpty()) {
       return Optional.of(names(late) + (phase == Phase.PREPARE ? " to be online" : " to restart"));
     } else if (phase == Phase.MEMBERS && !isWitnessReady(state, releases)) {
       return Optional.of("the witness to restart and vote");

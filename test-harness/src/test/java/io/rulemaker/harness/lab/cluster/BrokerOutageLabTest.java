@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that the loss of real Kafka brokers interrupts no service. */
 @Tag("long")
 class BrokerOutageLabTest {
-  private static final long OUTAGE_MS = 1000L * Integer.getInteger("rulemaker.lab.holdSeconds", 300);
+  private static final long OUTAGE_MS =
+      1000L * Integer.getInteger("rulemaker.lab.holdSeconds", 300);
   private static final long AFTERMATH_MS = 45_000;
   private static final String EXECUTOR = "x1";
   private static final String DUMMY = "/usr/lib/ocf/resource.d/heartbeat/Dummy";
@@ -57,7 +58,10 @@ class BrokerOutageLabTest {
       cluster.settle();
 
       lab.script("node3", "touch /shared/stop; until [ -s /shared/result ]; do sleep 0.1; done");
-      assertEquals("0\n", lab.script("node3", "cat /shared/write.log /shared/result"), cluster.diagnostics());
+      assertEquals(
+          "0\n",
+          lab.script("node3", "cat /shared/write.log /shared/result"),
+          cluster.diagnostics());
       assertEquals("t", sql(lab, "select max(at - before) < '3 s' from gaps"));
       assertEquals(edgeStarted, lab.script(EXECUTOR, "stat -c %y /run/edge"));
       assertEquals(power, lab.powerLog());
