@@ -185,4 +185,35 @@ class BrokerOutageDefaultsTest {
 
     assertTrue(changes(cluster).contains("stop db b"), changes(cluster)::toString);
   }
+
+  /** The dependents are out of reach, and the others may start the resource without fencing. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "order use cache db",
+        "order use cache db\nproperty no-quorum-policy=stop",
+        "group far db\norder use cache far",
+        "primitive app ocf:heartbeat:Dummy\nclone far app\norder use cache far",
+        "primitive app ocf:heartbeat:Dummy\ngroup near cache app\norder use near db",
+        "primitive app ocf:heartbeat:Dummy\nlocation app-on-c app inf: c\norder use cache app db"
+      })
+  void unprotectedResourceStopsWithoutWaitingForOtherNodes(String dependents) throws CibException {
+    ScriptedCluster cluster =
+        start(
+            SERVICES
+                + "primitive cache ocf:heartbeat:Dummy meta requires=quorum\n"
+                + "location cache-on-c cache inf: c\n"
+                + dependents
+                + "\n");
+
+    interruptBrokers(cluster, OUTAGE_MS);
+    cluster.run(60_000);
+
+    List<String> local = changes(cluster).stream().filter(each -> each.endsWith(" c")).toList();
+    assertEquals(
+        dependents.contains("app")
+            ? List.of("stop app c", "stop cache c")
+            : List.of("stop cache c"),
+        local);
+  }
 }

@@ -11,6 +11,7 @@ public final class OrderingFixpoint {
 
   public static void apply(Cluster cluster) {
     StoredOrderings.apply(cluster);
+    MinorityStops.release(cluster);
     Propagation propagation = new Propagation(cluster);
     propagation.blockDependents(cluster.actions);
     RestartProbes restartProbes = new RestartProbes(cluster);
