@@ -29,6 +29,7 @@ class ExclusiveExecutorTest {
   @ValueSource(
       strings = {
         ONLY,
+        "group all edge\n" + ONLY,
         "group all edge\nlocation only all resource-discovery=exclusive inf: x\n",
         "clone all edge\nlocation only /^all$/ resource-discovery=exclusive 0: x\n",
         "location only edge rule -inf: #uname ne x\n"

@@ -91,6 +91,12 @@ record ConstraintCheck(Cluster cluster) {
           location,
           "the constraint has neither a node nor a rule",
           "add node and score, or a rule");
+    } else if (cluster.nodes.named(node) == null && isExclusive(location)) {
+      cluster.warn(
+          Code.UNKNOWN_REFERENCE,
+          location,
+          "node '" + node + "' does not exist: resources that are restricted to it stay stopped",
+          "let the node join, or specify a configured node");
     } else if (cluster.nodes.named(node) == null) {
       cluster.warn(
           Code.UNKNOWN_REFERENCE,
@@ -98,6 +104,11 @@ record ConstraintCheck(Cluster cluster) {
           "node '" + node + "' does not exist: the constraint has no effect",
           "specify a configured node, or remove the constraint");
     }
+  }
+
+  private boolean isExclusive(Element location) {
+    return cluster.options().isRulemakerCluster()
+        && "exclusive".equalsIgnoreCase(location.get("resource-discovery"));
   }
 
   private void checkColocation(Element colocation) {

@@ -140,10 +140,13 @@ public final class NodeCriteria {
   /**
    * Bans a resource with exclusive discovery, and its descendants, from all nodes that are not
    * marked exclusive (PL-16). A group member is not banned if only the member, and not its group,
-   * uses exclusive discovery.
+   * uses exclusive discovery, unless it is reserved for executors.
    */
   private static void restrictExclusive(Cluster cluster, Resource resource) {
     if (!resource.hasExclusiveDiscovery()) {
+      resource.children().stream()
+          .filter(child -> !child.hasExclusiveDiscovery() || isReservedForExecutors(cluster, child))
+          .forEach(child -> restrictExclusive(cluster, child));
       return;
     }
     NodeTable table = resource.placement.allowed();
@@ -153,5 +156,16 @@ public final class NodeCriteria {
       }
     }
     resource.children().forEach(child -> restrictExclusive(cluster, child));
+  }
+
+  /**
+   * Returns whether the exclusive constraints of a resource name only executors or unknown nodes.
+   */
+  private static boolean isReservedForExecutors(Cluster cluster, Resource resource) {
+    NodeTable table = resource.placement.allowed();
+    return cluster.options().isRulemakerCluster()
+        && cluster.nodes.stream()
+            .filter(node -> table.contains(node) && table.discovery(node) == Discovery.EXCLUSIVE)
+            .allMatch(Node::isExecutor);
   }
 }
