@@ -4,6 +4,7 @@ import static io.rulemaker.membership.CrmshClusters.changes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.simulator.ActualState;
 import java.util.List;
@@ -94,5 +95,47 @@ class ExecutorStopOrderTest {
     assertEquals(
         List.of("stop web x", "stop db x", "stop fs x", "demote disk x", "stop disk x"),
         changes(cluster));
+  }
+
+  @Test
+  void appliesThePolicyAfterARestartWithoutALeader() throws CibException {
+    ScriptedCluster cluster = findRunning(CHAIN);
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("x"), List.of("a", "b", "c"));
+    cluster.machine("x").kill();
+    cluster.machine("x").start();
+
+    isolate(cluster);
+
+    assertEquals(STOPS, changes(cluster));
+  }
+
+  @Test
+  void remembersAFreezeAcrossARestart() throws CibException {
+    ScriptedCluster cluster = findRunning(CHAIN + "property no-quorum-policy=freeze\n");
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("x"), List.of("a", "b", "c"));
+    cluster.machine("x").kill();
+    cluster.machine("x").start();
+
+    isolate(cluster);
+
+    assertEquals(List.of(), changes(cluster));
+  }
+
+  @Test
+  void successfulStopOfAProbedResourceIsNoFailure() throws CibException {
+    ScriptedCluster cluster = findRunning(CHAIN);
+    cluster.performed.clear();
+
+    isolate(cluster);
+
+    assertEquals(
+        List.of(false, false, false),
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(request -> request.node().equals("x") && request.task().equals("stop"))
+            .map(request -> request.isUnexpectedExitCode(0))
+            .toList());
   }
 }

@@ -142,6 +142,7 @@ public record OperationRequest(
     long ms = Math.max(timeoutMs, Integers.parse(meta.get(LONGEST_TIMEOUT), 0));
     Map<String, String> kept = new TreeMap<>(meta);
     kept.keySet().removeAll(OPERATION_META);
+    kept.remove("op_target_rc"); // A probe expects "not running".
     return new OperationRequest(resource, agent, other, 0, node, parameters, kept, ms, 0);
   }
 

@@ -82,11 +82,6 @@ public final class ExecutorNode implements Participant {
   /** Whether a leader has probed every resource since this node's Rulemaker service started. */
   private boolean probed;
 
-  private String noQuorumPolicy = "stop";
-
-  /** The primitives that stop without a leader although the policy is to freeze. */
-  private List<String> unprotected = List.of();
-
   /** What the disk should contain. */
   private ExecutorRecord wanted;
 
@@ -187,6 +182,9 @@ public final class ExecutorNode implements Participant {
           .forEach(callback -> callback.done(failure.reason()));
     } else if (input instanceof MemberInput.ResourcesInherited inherited) {
       resources.holdings().inherit(inherited.started());
+      if (wanted.noQuorumPolicy() != null && !resources.holdings().all().isEmpty()) {
+        out.timer(ISOLATION_TIMER, isolationTimeoutMs()); // No leader may ever be heard.
+      }
     } else if (input instanceof MemberInput.LocalEvent local) {
       handleLocalEvent(local.dated(nowMs + wallOffsetMs));
     } else if (input instanceof MemberInput.ClockStepped step) {
@@ -429,7 +427,6 @@ public final class ExecutorNode implements Participant {
       return;
     }
     probed |= response.probed();
-    noQuorumPolicy = response.noQuorumPolicy() == null ? noQuorumPolicy : response.noQuorumPolicy();
     adoptSettings(response);
     reports.acknowledged(
         List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
@@ -452,8 +449,9 @@ public final class ExecutorNode implements Participant {
     wanted =
         new ExecutorRecord(
             requireNonNullElse(response.storageFencing(), wanted.storageFencing()),
-            stops == null ? wanted.stopOrder() : stops.order());
-    unprotected = stops == null ? unprotected : stops.unprotected();
+            stops == null ? wanted.stopOrder() : stops.order(),
+            response.noQuorumPolicy() == null ? wanted.noQuorumPolicy() : response.noQuorumPolicy(),
+            stops == null ? wanted.unprotected() : stops.unprotected());
     resources.setStopOrder(wanted.stopOrder());
     if (!wanted.equals(ExecutorRecord.of(disk.durable()))) {
       disk.store(0, wanted.toElement(), problem -> {});
@@ -497,6 +495,7 @@ public final class ExecutorNode implements Participant {
 
   /** Applies {@code no-quorum-policy} after the timeout without a leader has expired. */
   private void applyNoQuorumPolicy() {
+    String noQuorumPolicy = requireNonNullElse(wanted.noQuorumPolicy(), "stop");
     String reason =
         promiseFailed
             ? "The leader's term still cannot be persisted"
@@ -509,7 +508,8 @@ public final class ExecutorNode implements Participant {
       case "suicide", "fence" ->
           leave(
               false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
-      default -> resources.stop(unprotected); // With ignore and freeze, the others keep running.
+      default ->
+          resources.stop(wanted.unprotected()); // With ignore and freeze, the others keep running.
     }
   }
 
