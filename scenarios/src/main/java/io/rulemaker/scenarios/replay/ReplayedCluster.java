@@ -115,7 +115,7 @@ final class ReplayedCluster {
         false,
         VirtualCluster.NAME,
         ZoneId.of("UTC"));
-    keepKafkaDefault(configured, startMs, notes);
+    keepKafkaDefault(configured, startMs);
     this.initial = configured;
     this.cluster =
         new VirtualCluster(
@@ -124,7 +124,7 @@ final class ReplayedCluster {
   }
 
   /** The simulated nodes have direct connections, which have another default. */
-  private static void keepKafkaDefault(Element cib, long startMs, Consumer<String> notes) {
+  private static void keepKafkaDefault(Element cib, long startMs) {
     ClusterProperties properties = ClusterProperties.of(cib, startMs / 1000);
     boolean unfences = OptionsReader.isUnfencingInUse(new CibDocument(cib));
     if (properties
@@ -134,8 +134,6 @@ final class ReplayedCluster {
       options
           .add("cluster_property_set", "kafka-defaults")
           .addPair("kafka-defaults-policy", "no-quorum-policy", "freeze");
-      notes.accept(
-          "the CIB is from a cluster on Kafka; simulating direct connections with no-quorum-policy=freeze");
     }
   }
 

@@ -51,12 +51,17 @@ class BrokerOutagesTest {
     assertTrue(cluster.machine("n1").serves());
   }
 
-  /** Chooses a single outage of 5 s. */
+  /** Chooses a single outage of 25 s. */
   private static final class OneOutage extends RandomChoices.None {
-    private static final int OUTAGE_MS = 5_000;
+    private static final int OUTAGE_MS = 25_000;
 
     OneOutage() {
       super(TIMING);
+    }
+
+    @Override
+    public boolean percent(int of100) {
+      return false;
     }
 
     @Override

@@ -37,7 +37,7 @@ class OptionCoverageTest {
               "maintenance(-mode)?|is-managed|target-role|stop-all-resources|symmetric-cluster",
               "AdminOperations sets them during the faults. A cluster could not start with them."),
           entry(
-              "cluster-(infrastructure|name)|dc-version|have-watchdog|last-lrm-refresh|time-zone",
+              "cluster-(infrastructure|name|transport)|dc-version|have-watchdog|last-lrm-refresh|time-zone",
               "The cluster maintains them."),
           entry(
               "fencing-.*|cancel-removed-actions|stop-removed-resources|master-.*",
