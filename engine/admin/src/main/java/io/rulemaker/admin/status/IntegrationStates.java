@@ -53,7 +53,8 @@ public final class IntegrationStates {
         state.cib() == null ? new TreeMap<>() : reports(state.cib(), integration.id());
     Totals totals =
         reports.values().stream().map(IntegrationReport::totals).reduce(Totals.NONE, Totals::plus);
-    IntegrationReport current = state.leader() == null ? null : reports.get(state.leader());
+    IntegrationReport current =
+        state.leader() == null || !state.quorate() ? null : reports.get(state.leader());
     if (current == null) {
       ConnectionState connection = integration.receives() ? ConnectionState.UNKNOWN : null;
       return new IntegrationStatus(integration.id(), false, connection, null, 0, totals, "");

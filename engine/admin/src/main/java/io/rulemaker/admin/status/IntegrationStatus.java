@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of an integration in the whole cluster.
  *
- * @param known false if there is no leader, or if it has not reported on the integration yet
+ * @param known false if there is no leader with quorum, or if it has not reported on the
+ *     integration yet
  * @param connection null if the integration sends events
  * @param last the result of the last attempt; null if there was none, or if it is unknown
  * @param totals the sum over the members that are online

@@ -83,4 +83,11 @@ class IntegrationStatesTest {
     assertEquals(ConnectionState.LISTENING, status(ALERTS).connection());
     assertEquals("", status(ALERTS).problem());
   }
+
+  @Test
+  void stateIsUnknownWithoutQuorum() {
+    publish("n1", DeliveryOutcome.DELIVERED);
+    cluster.quorate = false;
+    assertTrue(status(PAGER).summary().startsWith("state unknown"));
+  }
 }

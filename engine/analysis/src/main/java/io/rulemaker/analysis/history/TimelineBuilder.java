@@ -55,6 +55,9 @@ public final class TimelineBuilder {
 
   private static final String BROKER_OUTAGE = "the Kafka brokers were unavailable to this member";
 
+  /** What every member concludes during a broker outage, although it is not true of the cluster. */
+  private static final Set<Code> EFFECTS_OF_ISOLATION = Set.of(Code.NODE_LOST, Code.LEADER_ELECTED);
+
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
   private final PolicyEvents policyEvents = new PolicyEvents();
@@ -116,7 +119,9 @@ public final class TimelineBuilder {
     return Math.min(atMs - detectionMs, completeMs());
   }
 
-  /** Adds the next line of a recording and returns the resulting timeline events. */
+  /**
+   * Adds the next line of a recording and returns the resulting events that are worth announcing.
+   */
   public List<TimelineEvent> take(Recording line) {
     int before = events.size();
     recordBrokerOutage(line);
@@ -132,7 +137,9 @@ public final class TimelineBuilder {
             .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
       }
     }
-    return List.copyOf(events.subList(before, events.size()));
+    return events.subList(before, events.size()).stream()
+        .filter(each -> !isolated || !EFFECTS_OF_ISOLATION.contains(each.code()))
+        .toList();
   }
 
   /**

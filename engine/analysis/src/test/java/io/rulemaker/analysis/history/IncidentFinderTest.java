@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.report.Cause;
@@ -225,6 +226,22 @@ class IncidentFinderTest extends TimelineScript {
     assertEquals(
         List.of("the Kafka brokers were unavailable to this member"),
         incidents().stream().map(Incident::summary).toList());
+  }
+
+  @Test
+  void isolatedMemberAnnouncesOnlyTheBrokerOutage() {
+    webRunsOn("s1");
+    builder.setIsolated(true);
+    Event lost = new Event.MembershipChanged("s2", List.of(), List.of("s1"), List.of(), false);
+
+    List<Timeline.TimelineEvent> announced =
+        builder.take(
+            new Recording.StepTaken(
+                BEGIN_MS + 60_000, List.of(lost), List.of(), Recording.Ending.COMPLETED, null));
+
+    assertEquals(
+        List.of("the Kafka brokers were unavailable to this member", "quorum was lost"),
+        announced.stream().map(Timeline.TimelineEvent::text).toList());
   }
 
   @Test

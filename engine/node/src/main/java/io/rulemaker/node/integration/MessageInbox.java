@@ -12,8 +12,10 @@ import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.transport.integration.DeliveryResult;
 import java.net.InetAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -115,7 +117,16 @@ public final class MessageInbox {
   private static Element cib(LiveConnection member) {
     Reply.State state = member.state();
     LiveConnection.requireConfiguration(state);
-    return Objects.requireNonNull(state.cib());
+    Element cib = Objects.requireNonNull(state.cib());
+    // The attributes that a minority sets are discarded when it rejoins.
+    if (!state.quorate()
+        && !ClusterProperties.of(cib, Instant.now().getEpochSecond())
+            .text("no-quorum-policy")
+            .orElse("")
+            .equalsIgnoreCase("ignore")) {
+      throw Kind.NO_QUORUM.exception("This member has no quorum");
+    }
+    return cib;
   }
 
   private static void submit(List<AttributeChanged> changes, Admin sender) {

@@ -74,7 +74,8 @@ record Notification(
    * after it ends.
    */
   static Notification of(String cluster, Incident incident) {
-    ObjectNode json = json(cluster, incident.id(), "incident", incident.toMs(), incident.account());
+    String id = incident.id() + (incident.ongoing() ? "-ongoing" : "");
+    ObjectNode json = json(cluster, id, "incident", incident.toMs(), incident.account());
     json.put("subject", incident.subject());
     json.set("incident", MAPPER.valueToTree(incident));
     return new Notification(

@@ -181,4 +181,16 @@ class IncomingMessagesTest {
     assertEquals(
         DeliveryOutcome.RETRY, notifyOf(disk("firing", "critical", "/")).result().outcome());
   }
+
+  /** The attributes that a minority sets are discarded when it rejoins. */
+  @Test
+  void memberWithoutQuorumAsksTheSenderToRetry() {
+    notifyOf(disk("firing", "critical", "/data"));
+    cluster.quorate = false;
+
+    MessageInbox.Receipt receipt = notifyOf(disk("resolved", "critical", "/data"));
+
+    assertEquals(DeliveryOutcome.RETRY, receipt.result().outcome());
+    assertEquals("critical", value("n1", "DiskFull"));
+  }
 }

@@ -401,6 +401,30 @@ class IntegrationsTest {
   }
 
   @Test
+  void beginningAndEndOfAnIncidentHaveDifferentIds() {
+    assertEquals("demo/2026-12-24T02:15:07Z-ongoing", idOfIncident(""));
+    assertEquals("demo/2026-12-24T02:15:07Z", idOfIncident("n2"));
+  }
+
+  private static String idOfIncident(String recoveredOn) {
+    Incident incident =
+        new Incident(
+            "2026-12-24T02:15:07Z",
+            AT_MS,
+            AT_MS + 9,
+            "n1",
+            "n1 was lost",
+            List.of(),
+            List.of(new Incident.Interruption("web", "n1", recoveredOn, 0, 1_000, 3_300)),
+            List.of(),
+            List.of(),
+            "",
+            "",
+            "");
+    return Notification.of("demo", incident).id();
+  }
+
+  @Test
   void sendsDecisionWithCauses() throws Exception {
     try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, recent -> {})) {
       reasons = runner::of;
