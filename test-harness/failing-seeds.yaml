@@ -17,3 +17,10 @@
   violation: 'the remedy drill on n3 expected a warning'
   seeds:
     faults: [2194054]
+
+- defect: >-
+    With two_node and no-quorum-policy=suicide, the brokers return while both members wait for a
+    slow device to fence them. Each leads alone, and one fences an executor that follows the other.
+  violation: 'x2 was fenced although only the brokers had failed'
+  seeds:
+    faults --executors: [2214071]
