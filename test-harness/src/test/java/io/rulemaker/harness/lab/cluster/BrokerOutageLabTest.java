@@ -10,7 +10,6 @@ import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -119,7 +118,7 @@ class BrokerOutageLabTest {
           property no-quorum-policy=stop
           """);
       cluster.await(
-          "r runs", () -> cluster.nodesOf("everywhere").equals(Set.copyOf(lab.plan().hostNames())));
+          "r runs", () -> startTimes(lab).stream().noneMatch(time -> time.contains("cannot")));
       List<String> started = startTimes(lab);
       List<String> power = lab.powerLog();
       String term = cluster.status().path("term").asText();
