@@ -26,14 +26,6 @@
     faults --executors: [2214071]
 
 - defect: >-
-    With no-quorum-policy=suicide and a device that takes a minute, each fencing of a minority by
-    itself takes effect after quorum has returned, and causes the next loss of quorum. This can
-    continue for minutes after the last fault, which puts guarantee 8 in doubt.
-  violation: 'fenced n1 again without a new failure'
-  seeds:
-    faults --no-power-queries: [2197930]
-
-- defect: >-
     Without fencing, a member that regains quorum alone reports an outage of a service that still
     runs on the lost node, and does not name that node.
   violation: 'n2 reports Interruption.service=p1, from=, .* but the service was running'

@@ -82,6 +82,23 @@ class NoQuorumFencingTest {
     assertEquals(Set.of(), cluster.nodesOf("db"));
   }
 
+  /** Each needless fencing would take effect late, and cause the next loss of quorum. */
+  @ParameterizedTest
+  @CsvSource({"d, c", "d, b", "b, c"})
+  void minorityDoesNotFenceItselfWhileMemberWaitsForDevice(String rebooted, String lost) {
+    start("a", "a", "b", "c", "d");
+    cluster.fencingMs = 50_000;
+    cluster.machine(rebooted).powerOff();
+    cluster.until(() -> !cluster.fenced.isEmpty());
+    cluster.machine(rebooted).start();
+    cluster.run(2_000);
+
+    powerOff(lost);
+
+    assertEquals(
+        List.of(rebooted, lost), cluster.fenced.stream().map(f -> f.request().target()).toList());
+  }
+
   @Test
   void memberThatSurvivesItsOwnFencingExits() {
     start("a", "a", "b", "c");

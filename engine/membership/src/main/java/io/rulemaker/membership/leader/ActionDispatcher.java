@@ -1,5 +1,6 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.membership.core.Quorum;
 import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.cib.value.ExitCode;
@@ -56,6 +57,7 @@ final class ActionDispatcher {
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
+  private final Quorum quorum;
   private final LocalActions localActions;
   private final Term term;
   private final LeaderController control;
@@ -80,6 +82,7 @@ final class ActionDispatcher {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
+    this.quorum = leader.member().quorum();
     this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.control = leader.control();
@@ -390,6 +393,9 @@ final class ActionDispatcher {
     } else if (view.isIsolated() && !target.equals(self.name())) {
       String reason = " is not fenced, because this node cannot reach the message brokers";
       skip(action, Outcome.FAILED, target + reason);
+    } else if (!unfences && isQuorumOnlyDelayed()) {
+      String reason = " is not fenced, because the connected members are about to form a quorum";
+      skip(action, Outcome.FAILED, target + reason);
     } else if (unfences && !isReady(action)) {
       deferred.add(action); // It could undo a fencing that is pending, or still on record.
     } else if (unfences
@@ -413,6 +419,15 @@ final class ActionDispatcher {
           term.followers().names(),
           null);
     }
+  }
+
+  /**
+   * Returns whether a partition that would fence itself lacks only the votes of connected members,
+   * such as those that wait for a fence device. No other partition can then have quorum, and each
+   * further fencing would cause the next loss of quorum.
+   */
+  private boolean isQuorumOnlyDelayed() {
+    return !term.quorate() && "fence".equals(control.noQuorumPolicy()) && quorum.isConnected();
   }
 
   /**
