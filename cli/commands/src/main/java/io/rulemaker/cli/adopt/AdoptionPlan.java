@@ -78,6 +78,7 @@ public final class AdoptionPlan {
     runsBooth =
         AgentUse.of(configuration).stream()
             .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
+    BoothTickets.risks(cib).forEach(findings::block);
     if (runsBooth) {
       findings.note(
           "--switch creates /usr/local/sbin/crm_ticket, through which booth reaches Rulemaker");

@@ -1,5 +1,6 @@
 package io.rulemaker.cli.adopt;
 
+import java.util.stream.Collectors;
 import io.rulemaker.admin.AdoptedTickets;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.cib.Element;
@@ -33,6 +34,28 @@ public record BoothTickets(
   /** The attributes that belong to a grant. The others, such as standby, outlast it. */
   private static final Set<String> GRANT =
       Set.of("id", "granted", "last-granted", "expires", "owner", "term");
+
+  /**
+   * Returns why a handover of this site is unsafe; empty if it is safe. No cluster manager stops a
+   * resource during a handover, but booth can grant its ticket to another site at any time.
+   */
+  public static List<String> risks(Element cib) {
+    Set<String> stopping =
+        cib.childrenOf("configuration", "constraints").stream()
+            .flatMap(constraints -> constraints.children("rsc_ticket").stream())
+            .filter(constraint -> !"freeze".equals(constraint.get("loss-policy")))
+            .map(constraint -> constraint.get("ticket", ""))
+            .collect(Collectors.toSet());
+    return AdoptedTickets.ofBooth(cib).stream()
+        .filter(state -> Booleans.isTrue(state.get("granted")) && stopping.contains(state.id()))
+        .map(
+            state ->
+                ("booth has granted ticket '%s' to this site, and its loss during the handover would"
+                        + " leave resources active at two sites: move the ticket to another site"
+                        + " first")
+                    .formatted(state.id()))
+        .toList();
+  }
 
   /**
    * Copies the tickets once the new cluster manager has found boothd. Its host has then been

@@ -123,7 +123,8 @@ public final class AdoptCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Proceed even if the cluster uses unsupported features or resources would move.")
+          "Proceed even if the cluster uses unsupported features, holds a ticket of booth, or"
+ + " resources would move.")
   private boolean force;
 
   @Option(
@@ -306,6 +307,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private void switchOver() throws CommandFailure, IOException {
     cluster.config();
+    requireNoTicketAtRisk(running());
     HostProgram.setPacemakerProperty(session.output, MAINTENANCE, "true");
     SbdHandover handover = new SbdHandover(session.output);
     boolean runsSbd = Booleans.isTrue(Cibs.properties(running()).get("have-watchdog"));
@@ -331,6 +333,14 @@ public final class AdoptCommand implements Callable<Integer> {
             + " --finish");
   }
 
+  /** Only the step that enables maintenance mode adds the risk, so later hosts are not refused. */
+  private void requireNoTicketAtRisk(Element cib) {
+    List<String> risks = BoothTickets.risks(cib);
+    if (!risks.isEmpty() && !force && !Booleans.isTrue(Cibs.properties(cib).get(MAINTENANCE))) {
+      throw CONDITION_NOT_MET.exception("%s, or use --force.", String.join("; ", risks));
+    }
+  }
+
   /** An enabled corosync-qdevice would start Corosync again at the next boot. */
   private String pacemakerCommand() {
     if (pacemaker != null) {
@@ -353,6 +363,7 @@ public final class AdoptCommand implements Callable<Integer> {
   private void switchBack() throws CommandFailure, IOException {
     Path saved = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(saved)) {
+      requireNoTicketAtRisk(session.admin().state().cib());
       session.execute(Adoption.freeze(), ChangeOptions.DEFAULT.awaiting(TIMEOUT_SECONDS));
       save(saved, session.admin().state().cib());
     }

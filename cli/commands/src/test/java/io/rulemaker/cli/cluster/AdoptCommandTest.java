@@ -51,6 +51,7 @@ class AdoptCommandTest {
   private String nodes = "<node id='1' uname='web'/>";
   private String resources = "";
   private String constraints = "<constraints/>";
+  private String status = "";
   private String sbd = "";
 
   /**
@@ -81,9 +82,9 @@ class AdoptCommandTest {
         <cib validate-with='pacemaker-3.7'><configuration>
           <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>
           <nodes>%s</nodes><resources>%s</resources>%s
-        </configuration><status/></cib>
+        </configuration><status>%s</status></cib>
         """
-            .formatted(properties, nodes, resources, constraints);
+            .formatted(properties, nodes, resources, constraints, status);
     List<String> words = new ArrayList<>(List.of("cluster", "adopt", "--node=web"));
     words.add("--membership=" + membership);
     words.add("--cib=" + Files.writeString(directory.resolve("cib.xml"), cib));
@@ -294,6 +295,28 @@ class AdoptCommandTest {
     resources = "<primitive id='r' class='systemd' type='booth@site'/>";
     assertEquals("haclient", adopted().socketGroup());
     assertPrinted("through which booth reaches Rulemaker");
+  }
+
+  @ParameterizedTest
+  @CsvSource(quoteCharacter = '"', value = {
+    "granted='true' expires='99', stop, false",
+    "granted='1' expires='99', fence, false",
+    "granted='true' expires='99', freeze, true",
+    "granted='false' expires='99', stop, true",
+    "granted='true', stop, true"
+  })
+  void rejectsSiteThatCouldLoseTicketUnnoticed(String state, String loss, boolean adoptable)
+      throws Exception {
+    corosync(3, "", "");
+    property("stonith-enabled", "false");
+    resources = "<primitive id='r' class='systemd' type='app'/>";
+    constraints =
+        "<constraints><rsc_ticket id='t' rsc='r' ticket='sales' loss-policy='%s'/></constraints>"
+            .formatted(loss);
+    status = "<tickets><ticket_state id='sales' " + state + "/></tickets>";
+
+    assertEquals(adoptable, adopt("--check") == ExitCodes.OK, output::toString);
+    assertEquals(!adoptable, output.toString().contains("booth has granted ticket 'sales'"));
   }
 
   @Test

@@ -60,7 +60,9 @@ class AdoptBoothLabTest {
     hosts.await(SITE, "booth grant -w -s 10.77.0.101 sales");
     hosts.await(SITE, "test -e /run/app");
     lab.script(SITE, "echo original > /run/app"); // A restart would create an empty file.
-    hosts.adopt(SITE, "");
+    assertRefused("");
+    hosts.adopt(SITE, "--force");
+    assertRefused("--switch");
   }
 
   @AfterEach
@@ -73,7 +75,7 @@ class AdoptBoothLabTest {
   @Test
   void keepsTheTicketUntilBoothRevokesIt() throws LabException {
     long expiry = Long.parseLong(ticket("expires"));
-    hosts.adopt(SITE, "--switch");
+    hosts.adopt(SITE, "--switch --force");
     hosts.adopt(SITE, "--finish");
 
     assertEquals("true", ticket("granted"));
@@ -86,9 +88,10 @@ class AdoptBoothLabTest {
 
   @Test
   void rollbackKeepsTheTicketUntilBoothRevokesIt() throws LabException {
-    hosts.adopt(SITE, "--switch");
+    hosts.adopt(SITE, "--switch --force");
     hosts.adopt(SITE, "--finish");
-    hosts.adopt(SITE, "--back --switch");
+    assertRefused("--back --switch");
+    hosts.adopt(SITE, "--back --switch --force");
     hosts.adopt(SITE, "--back --finish");
 
     hosts.settle();
@@ -101,7 +104,7 @@ class AdoptBoothLabTest {
 
   @Test
   void doesNotCopyTicketThatWasRevokedWhileNoClusterManagerRan() throws LabException {
-    hosts.adopt(SITE, "--switch --rulemaker true");
+    hosts.adopt(SITE, "--switch --force --rulemaker true");
     lab.script(ARBITRATOR, REVOKE);
     lab.run(SITE, "systemctl", "start", "rulemaker");
 
@@ -110,6 +113,11 @@ class AdoptBoothLabTest {
     assertTrue(output.contains("would take actions") && output.endsWith("exit code 1"), output);
     hosts.adopt(SITE, "--finish --force");
     hosts.await(SITE, "test ! -e /run/app");
+  }
+
+  private void assertRefused(String options) throws LabException {
+    String output = hosts.tryAdopt(SITE, options);
+    assertTrue(output.contains("active at two sites") && output.endsWith("exit code 1"), output);
   }
 
   private String ticket(String attribute) throws LabException {
