@@ -25,7 +25,12 @@ class DateRuleTest {
     "2026-06-12T23:59+02:00, date spec weekdays=6-7, stop",
     "2026-03-29T01:59+01:00, date spec hours=3, stop",
     "2026-10-25T02:59+02:00, date spec hours=2 minutes=0-29, stop",
-    "2026-06-10T23:59+02:00, date in start=00:00:00 end=01:00:00, stop"
+    "2026-06-10T23:59+02:00, date in start=00:00:00 end=01:00:00, stop",
+    "2026-06-10T23:59+02:00, date gt 2026-06-11, stop",
+    "2026-01-10T23:59+01:00, date lt 2026-01-11, start",
+    "2026-03-31T23:59+02:00, date in start=2026-03-01T00:00 months=1, start",
+    "2026-03-29T23:59+02:00, date in start=2026-03-29 days=1, start",
+    "2026-03-31T23:59+09:00, date in start=2026-03-01T00:00+09:00 months=1, start"
   })
   void locationRuleTakesEffectOnTime(String start, String condition, String task) throws Exception {
     assertActsAfterOneMinute(start, APP + "\nlocation l app rule -inf: " + condition, "", task);

@@ -8,9 +8,11 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.IsoFields;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,31 +40,43 @@ public final class Dates {
     return UTC_FORMAT.format(time);
   }
 
+  /** Like {@link #parseZoned}, but returns epoch seconds. A date without a time begins in UTC. */
+  public static OptionalLong parse(String text, long now, ZoneId zone) {
+    return parseZoned(text, now, zone, ZoneOffset.UTC).stream()
+        .mapToLong(ZonedDateTime::toEpochSecond)
+        .findFirst();
+  }
+
   /**
-   * Parses a date, a date and time, or a time of the current day into epoch seconds. Returns empty
-   * if the text is null or invalid.
+   * Parses a date, a date and time, or a time of the current day. Returns empty if the text is null
+   * or invalid.
    *
    * @param now the current time in epoch seconds, which determines the current day
    * @param zone the time zone for times without an offset
+   * @param dateZone the time zone in which a date without a time begins
    */
-  public static OptionalLong parse(String text, long now, ZoneId zone) {
+  public static Optional<ZonedDateTime> parseZoned(
+      String text, long now, ZoneId zone, ZoneId dateZone) {
     if (text == null) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     try {
       String trimmed = text.strip();
       Matcher matcher = DATE_TIME.matcher(trimmed);
       if (matcher.matches()) {
-        return OptionalLong.of(dateTime(matcher, zone));
+        return Optional.of(
+            matcher.group("h") == null
+                ? date(matcher).atStartOfDay(dateZone)
+                : instant(date(matcher), time(matcher), matcher, zone));
       }
       matcher = TIME_ONLY.matcher(trimmed);
       if (matcher.matches()) {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(now), zone);
-        return OptionalLong.of(instant(today, time(matcher), matcher, zone));
+        return Optional.of(instant(today, time(matcher), matcher, zone));
       }
-      return OptionalLong.empty();
+      return Optional.empty();
     } catch (DateTimeException outOfRange) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
   }
 
@@ -76,14 +90,6 @@ public final class Dates {
     Matcher matcher = DATE_TIME.matcher(text.strip());
     int offset = matcher.matches() ? Math.max(matcher.start("z"), matcher.start("sg")) : -1;
     return offset < 0 ? text : text.strip().substring(0, offset);
-  }
-
-  private static long dateTime(Matcher matcher, ZoneId zone) {
-    LocalDate date = date(matcher);
-    if (matcher.group("h") == null) {
-      return date.atStartOfDay().toEpochSecond(ZoneOffset.UTC);
-    }
-    return instant(date, time(matcher), matcher, zone);
   }
 
   private static LocalDate date(Matcher matcher) {
@@ -115,19 +121,20 @@ public final class Dates {
     return LocalTime.of(hour, minute, second).toSecondOfDay();
   }
 
-  private static long instant(LocalDate date, int secondOfDay, Matcher matcher, ZoneId zone) {
+  private static ZonedDateTime instant(
+      LocalDate date, int secondOfDay, Matcher matcher, ZoneId zone) {
     LocalDateTime local = date.atStartOfDay().plusSeconds(secondOfDay);
     if (matcher.group("z") != null) {
-      return local.toEpochSecond(ZoneOffset.UTC);
+      return local.atZone(ZoneOffset.UTC);
     }
     if (matcher.group("sg") == null) {
-      return local.atZone(zone).toEpochSecond();
+      return local.atZone(zone);
     }
     int minutes = matcher.group("om") == null ? 0 : number(matcher, "om");
     int hours = number(matcher, "oh");
     int sign = matcher.group("sg").equals("-") ? -1 : 1;
     ZoneOffset offset = ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
-    return local.toEpochSecond(offset);
+    return local.atZone(offset);
   }
 
   private static int either(Matcher matcher, String group, String other) {

@@ -1,13 +1,10 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
@@ -115,7 +112,10 @@ public final class DateCondition {
     }
     Element duration = condition.child("duration");
     if (end.isEmpty() && duration != null) {
-      end = start.isEmpty() ? start : plus(cluster, start.getAsLong(), duration);
+      end =
+          start.isEmpty()
+              ? start
+              : plus(cluster, cluster.date(condition.get("start")).orElseThrow(), duration);
       if (end.isEmpty()) {
         return malformed(cluster, condition, "the duration is invalid or has no start");
       }
@@ -138,7 +138,7 @@ public final class DateCondition {
   }
 
   private static OptionalLong date(Cluster cluster, Element condition, String attribute) {
-    return Dates.parse(condition.get(attribute), cluster.now, cluster.zone);
+    return cluster.epochSeconds(condition.get(attribute));
   }
 
   private static Timing invalid(Cluster cluster, Element condition, String attribute) {
@@ -149,13 +149,13 @@ public final class DateCondition {
         text == null ? attribute + " is missing" : "invalid date '" + text + "' in " + attribute);
   }
 
-  private static OptionalLong plus(Cluster cluster, long start, Element written) {
+  private static OptionalLong plus(Cluster cluster, ZonedDateTime start, Element written) {
     Element duration = cluster.document.resolve(written);
     if (duration == null) {
       return OptionalLong.empty();
     }
     try {
-      LocalDateTime end = LocalDateTime.ofEpochSecond(start, 0, ZoneOffset.UTC);
+      ZonedDateTime end = start;
       for (ChronoUnit unit : DURATION_UNITS) {
         String text = duration.get(unit.name().toLowerCase(Locale.ROOT));
         if (text != null) {
@@ -166,7 +166,7 @@ public final class DateCondition {
           end = end.plus(amount.getAsLong(), unit);
         }
       }
-      return OptionalLong.of(end.toEpochSecond(ZoneOffset.UTC));
+      return OptionalLong.of(end.toEpochSecond());
     } catch (DateTimeException | ArithmeticException outOfRange) {
       return OptionalLong.empty();
     }

@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
@@ -167,7 +166,7 @@ final class OperationMeta {
       table.put("start-delay", Long.toString(Math.max(0, ms)));
       return;
     }
-    OptionalLong origin = Dates.parse(table.get("interval-origin"), cluster.now, cluster.zone);
+    OptionalLong origin = cluster.epochSeconds(table.get("interval-origin"));
     if (intervalMs > 0 && origin.isPresent()) {
       long seconds = Durations.toSeconds(intervalMs);
       long rest = (cluster.now - origin.getAsLong()) % seconds;

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.model;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Conflict;
 import io.rulemaker.rules.Derivation;
@@ -11,6 +12,8 @@ import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,7 +23,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -40,6 +45,9 @@ public final class Cluster {
    * date_spec} and policies: the {@code time-zone} option, or else this host's zone.
    */
   public final ZoneId zone;
+
+  /** The zone in which a date without a time begins: {@code time-zone}, or else UTC (CF-9). */
+  private final ZoneId dateZone;
 
   public final PolicySet policies;
 
@@ -151,6 +159,7 @@ public final class Cluster {
     this.document = new CibDocument(cib);
     this.now = now;
     this.zone = LocalTime.zone(document).orElseGet(ZoneId::systemDefault);
+    this.dateZone = LocalTime.zone(document).orElse(ZoneOffset.UTC);
     this.policies = policies.withOverrideListener(this::recordOverride);
     this.placementRecorder = recorder;
     this.sanitizedInput = sanitizedInput;
@@ -428,5 +437,15 @@ public final class Cluster {
     if (knownProblems.add(problem)) {
       problems.add(problem);
     }
+  }
+
+  /** Parses a date or time of the configuration; empty if it is null or invalid. */
+  public Optional<ZonedDateTime> date(String text) {
+    return Dates.parseZoned(text, now, zone, dateZone);
+  }
+
+  /** Like {@link #date}, but returns epoch seconds. */
+  public OptionalLong epochSeconds(String text) {
+    return date(text).stream().mapToLong(ZonedDateTime::toEpochSecond).findFirst();
   }
 }
