@@ -4,6 +4,7 @@ import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.PolicySetChecker;
 import io.rulemaker.rules.check.PolicySummary;
 import io.rulemaker.rules.check.SplitBrainCheck;
+import io.rulemaker.rules.check.TimedConditionNames;
 import io.rulemaker.rules.compiler.KnowledgeBaseBuilder;
 import io.rulemaker.rules.compiler.LoadedPolicy;
 import io.rulemaker.rules.compiler.PolicyArtifact;
@@ -226,7 +227,11 @@ public final class UserPolicies {
 
   /** Returns warnings about valid but suspicious rules, as {@code file:line: problem; remedy}. */
   public List<String> warnings() {
-    return messages(policy -> policy.artifact().warnings());
+    Map<String, PolicySummary> summaries = new LinkedHashMap<>();
+    policies.forEach(policy -> summaries.put(policy.file(), policy.summary()));
+    List<String> warnings = new ArrayList<>(messages(policy -> policy.artifact().warnings()));
+    warnings.addAll(TimedConditionNames.warnings(summaries));
+    return warnings;
   }
 
   /**
@@ -333,6 +338,13 @@ public final class UserPolicies {
 
   public Set<Derivation> rules() {
     return rules.keySet().stream().filter(this::has).collect(Collectors.toSet());
+  }
+
+  /** Returns the enabled rules that match facts of a type, in file order. */
+  public List<Derivation> rulesMatching(Class<? extends Record> fact) {
+    return rules.keySet().stream()
+        .filter(rule -> has(rule) && rules.get(rule).matches().contains(fact.getSimpleName()))
+        .toList();
   }
 
   /** Returns the enabled rules that insert facts, unlike those that are only extended. */

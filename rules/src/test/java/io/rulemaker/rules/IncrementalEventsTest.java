@@ -121,7 +121,7 @@ class IncrementalEventsTest {
 
   private static List<Object> at(long time, List<?> others) {
     List<Object> facts = new ArrayList<>(others);
-    facts.add(new DecisionTime(time, 0, 0, 4));
+    facts.add(new DecisionTime(time, 0, 0, 4, 1970, 1, 1, "1970-01-01"));
     return facts;
   }
 

@@ -45,6 +45,9 @@ final class RuleTrace {
   /** The explanations of the custom rules without a conclusion, by file and rule. */
   @JsonProperty private final Map<String, Map<String, List<String>>> unmet = new TreeMap<>();
 
+  /** The ages of the timed conditions, and the time that remains for the rules that read them. */
+  @JsonProperty private final List<String> durations = new ArrayList<>();
+
   private RuleTrace() {
     BuiltInTexts.all()
         .forEach(
@@ -67,6 +70,9 @@ final class RuleTrace {
             .schedule(snapshot);
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
     policies.user().ifPresent(user -> trace.explainMissingConclusions(snapshot, policies, word));
+    policies
+        .user()
+        .ifPresent(user -> trace.durations.addAll(PendingDurations.of(decision.cluster(), user)));
     return trace;
   }
 
@@ -171,6 +177,10 @@ final class RuleTrace {
     unmet.forEach(
         (file, rules) ->
             print(file + ": rules without a conclusion", rules, Integer.MAX_VALUE, lines));
+    if (!durations.isEmpty()) {
+      lines.add("timed conditions");
+      durations.forEach(line -> lines.add("  " + line));
+    }
     lines.addAll(builtIn);
     return lines;
   }

@@ -285,4 +285,19 @@ class PolicyTraceTest {
     assertTrue(traceScenario(64, "--step", "4").contains("does not complete step 4"));
     assertTrue(traceScenario(64, "--step", "1", "--decision", "1").contains("not both"));
   }
+
+  @Test
+  void showsHowLongRuleStillWaitsForItsCondition() throws IOException {
+    String trace =
+        traceOf(
+            """
+            rule lagging when NodeAttribute( $n : node, name == "lag", value > 10 )
+            then insertLogical( new TimedCondition( "lag", $n ) ); end
+            rule avoid when ConditionAge( name == "lag", $n : subject, seconds >= 5 * 60 )
+            then insertLogical( new NodeBan( "db", $n, "lag" ) ); end
+            """);
+
+    assertTrue(trace.contains("'lag' of n2 has held for 0 s"), trace);
+    assertTrue(trace.contains("300 s remain until rule \"avoid\""), trace);
+  }
 }

@@ -435,6 +435,7 @@ public final class Controller {
     lastCauses = requireNonNull(pendingDecision).causes();
     pendingDecision = null;
     timer.decided();
+    history.conditionsHold(result.conditions());
     eventsAtDecision = history.count();
     obligations.decided(decision, result);
     decision = result;

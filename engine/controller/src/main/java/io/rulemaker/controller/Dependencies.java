@@ -151,27 +151,10 @@ public record Dependencies(
       add(Set.of(ordering.then().key), ids.apply(first));
     } else if (first == null && then != null && prerequisites.containsKey(ordering.first().key)) {
       add(ids.apply(then), Set.of(ordering.first().key));
-    } else if (isBetweenResources(ordering)) {
+    } else if (ordering.isBetweenResources()) {
       boolean reversed = Tasks.deactivates(ordering.thenTask());
       add(ids.apply(reversed ? first : then), ids.apply(reversed ? then : first));
     }
-  }
-
-  /**
-   * Excludes the orderings that the scheduler derives for probes, migrations and anti-colocations.
-   */
-  static boolean isBetweenResources(Ordering ordering) {
-    Resource first = ordering.firstResource();
-    Resource then = ordering.thenResource();
-    Task task = ordering.thenTask();
-    return ordering.first() == null
-        && ordering.then() == null
-        && first != then
-        && !first.isAncestorOf(then)
-        && !then.isAncestorOf(first)
-        && (ordering.kinds() & Kind.ANTI) == 0
-        && ordering.firstTask() != Task.MONITOR
-        && (task == Task.START || task == Task.PROMOTE || Tasks.deactivates(task));
   }
 
   private void add(Set<String> dependents, Set<String> required) {

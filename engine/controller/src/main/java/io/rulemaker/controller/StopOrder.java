@@ -43,7 +43,7 @@ public record StopOrder(List<Step> steps) {
   static StopOrder of(Cluster cluster) {
     Map<Step, Set<Step>> successors = new LinkedHashMap<>();
     for (Ordering ordering : cluster.orderings) {
-      if (Dependencies.isBetweenResources(ordering)) {
+      if (ordering.isBetweenResources()) {
         List<Step> later = steps(ordering.thenResource(), ordering.thenTask());
         for (Step first : steps(ordering.firstResource(), ordering.firstTask())) {
           successors.computeIfAbsent(first, any -> new LinkedHashSet<>()).addAll(later);

@@ -17,8 +17,10 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.place.ExecutorScope;
+import io.rulemaker.scheduler.place.MoveLimits;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.status.AttributeAges;
+import io.rulemaker.scheduler.status.ConditionAges;
 import io.rulemaker.scheduler.status.FencingLimit;
 import io.rulemaker.scheduler.status.ForcedStops;
 import io.rulemaker.scheduler.summary.OperatorHints;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributeAges the stamps that the leader must store, by node and attribute name
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
+ * @param conditions the timed conditions of custom rules that hold, for the event history
  * @param activeInstances the history ids of the primitives that are active or still need a stop, by
  *     node
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
@@ -76,6 +79,7 @@ public record TransitionPlan(
     boolean placementDependent,
     long wakeUpAt,
     Map<String, Map<String, AttributeAges.Stamp>> attributeAges,
+    List<String> conditions,
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
     Map<String, Set<String>> activeInstances,
@@ -144,6 +148,7 @@ public record TransitionPlan(
         RecurringDates.recheckAt(cluster),
         dependence.exists(),
         cluster.options().placementStrategy != Options.Placement.DEFAULT
+            || MoveLimits.exist(cluster)
             || ForcedStops.of(cluster).exist()
             || cluster
                 .policies
@@ -156,6 +161,7 @@ public record TransitionPlan(
                 .isPresent(),
         WakeUp.after(decision, dependence),
         AttributeAges.updates(cluster),
+        List.copyOf(ConditionAges.of(cluster).details()),
         nodes,
         ActionNames.resourceNames(cluster),
         activeInstances(cluster),

@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.order.PlanFinalizer;
 import io.rulemaker.scheduler.place.Assignment;
 import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.scheduler.place.HolderBans;
+import io.rulemaker.scheduler.place.MoveLimits;
 import io.rulemaker.scheduler.place.NodeCriteria;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.place.UserFacts;
@@ -130,8 +131,16 @@ public final class Scheduler {
         cluster, () -> plan(cluster, scores, planned -> GraphBuilder.build(planned, synapses)));
   }
 
-  private static Decision plan(
-      Cluster cluster, ScoreListener scores, Function<Cluster, TransitionGraph> graphBuilder) {
+  /** Assigns the resources of a new working set with the same input, to see what would move. */
+  private static Cluster trial(Cluster original, Consumer<Cluster> preparation) {
+    Cluster copy = new Cluster(original.cib, original.now, original.policies);
+    copy.part(UserRules.class, c -> UserRules.of(original));
+    preparation.accept(read(copy));
+    place(copy, ScoreListener.NONE);
+    return copy;
+  }
+
+  private static ConfigurationChanges place(Cluster cluster, ScoreListener scores) {
     ExecutorNodes.hideConnections(cluster);
     Constraints.read(cluster);
     NodeCriteria.apply(cluster);
@@ -139,6 +148,13 @@ public final class Scheduler {
     HolderBans.protectPrerequisites(cluster);
     ConfigurationChanges changes = ConfigurationChanges.check(cluster);
     Assignment.assignAll(cluster, scores);
+    return changes;
+  }
+
+  private static Decision plan(
+      Cluster cluster, ScoreListener scores, Function<Cluster, TransitionGraph> graphBuilder) {
+    MoveLimits.apply(cluster, preparation -> trial(cluster, preparation));
+    ConfigurationChanges changes = place(cluster, scores);
     changes.checkDeferred();
     ResourceActions.create(cluster);
     RemoteConnections.order(cluster);

@@ -6,6 +6,7 @@ import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.TimeConditions;
 import io.rulemaker.scheduler.status.AttributeAges;
+import io.rulemaker.scheduler.status.ConditionAges;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
 import java.util.Set;
@@ -133,8 +134,10 @@ public final class WakeUp {
   private boolean decidesToActAt(long time) {
     trialsLeft--;
     if (trialCib == null) {
-      trialCib = AttributeAges.updatedCib(cluster);
+      trialCib = ConditionAges.of(cluster).recordedIn(AttributeAges.updatedCib(cluster));
     }
-    return hasActions(trials.decide(new ClusterSnapshot(trialCib, time)));
+    Decision trial = trials.decide(new ClusterSnapshot(trialCib, time));
+    // The age of a condition counts from the decision that records it.
+    return hasActions(trial) || ConditionAges.of(trial.cluster()).hasChanged();
   }
 }

@@ -8,6 +8,7 @@ import com.github.javaparser.ast.expr.UnaryExpr;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ConfiguredResource;
+import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.Running;
 import java.math.BigDecimal;
@@ -26,9 +27,16 @@ record PatternLint(RuleAnalysis rule, Match match) {
   /** The minimum and maximum value of the fields that have both. */
   private static final Map<String, List<Integer>> RANGES =
       Map.of(
-          "DecisionTime.hour", List.of(0, 23),
-          "DecisionTime.minute", List.of(0, 59),
-          "DecisionTime.weekday", List.of(1, 7));
+          "DecisionTime.hour",
+          List.of(0, 23),
+          "DecisionTime.minute",
+          List.of(0, 59),
+          "DecisionTime.weekday",
+          List.of(1, 7),
+          "DecisionTime.month",
+          List.of(1, 12),
+          "DecisionTime.day",
+          List.of(1, 31));
 
   /** Limits the number of comparisons, because the search for contradictions is quadratic. */
   private static final int MAX_COMPARISONS = 100;
@@ -218,6 +226,14 @@ record PatternLint(RuleAnalysis rule, Match match) {
           line,
           "can never match: agent names include their class; write \"ocf:heartbeat:%1$s\" or"
               + " agent.endsWith( \":%1$s\" )",
+          word);
+    }
+    if (match.type().raw() == DecisionTime.class
+        && field.equals("date")
+        && !word.matches("\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])")) {
+      throw rule.mistake(
+          line,
+          "can never match: 'date' is never \"%s\"; write a date such as \"2027-12-25\", or month == 12, day == 25 for every year",
           word);
     }
     List<String> words = AllowedValues.ofField(match.type().raw(), field);

@@ -57,6 +57,7 @@ record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
           descriptor.getLine(),
           "has no conclusion; add one with insertLogical, or remove the rule");
     }
+    new LookalikeLint(rule, this::usesInConditions).check();
     for (Insertion insertion : rule.insertions) {
       if (!insertion.conclusion().logical() && insertion.type().declared() == null) {
         rule.warn(

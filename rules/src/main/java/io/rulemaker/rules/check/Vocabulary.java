@@ -4,14 +4,17 @@ import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.FencingHold;
+import io.rulemaker.rules.demand.MoveLimit;
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.demand.TimedCondition;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.event.ResourceMoved;
 import io.rulemaker.rules.fact.AttributeAge;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.ConditionAge;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.FailCount;
@@ -36,6 +39,7 @@ import io.rulemaker.rules.place.LocationConstraint;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.NodeHealth;
+import io.rulemaker.rules.place.PromotionPreference;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.rules.place.TicketConstraint;
@@ -57,6 +61,7 @@ public final class Vocabulary {
                   ClusterNode.class,
                   NodeAttribute.class,
                   AttributeAge.class,
+                  ConditionAge.class,
                   NodeCapacity.class,
                   ConfiguredResource.class,
                   ResourceMeta.class,
@@ -104,7 +109,10 @@ public final class Vocabulary {
                   CapacityDemand.class,
                   FencingDemand.class,
                   FencingHold.class,
-                  QuorumDemand.class))
+                  QuorumDemand.class,
+                  PromotionPreference.class,
+                  MoveLimit.class,
+                  TimedCondition.class))
           .toList();
 
   /** The classes outside {@code java.lang} that need no import. */

@@ -17,10 +17,17 @@ import org.kie.api.definition.type.Timestamp;
  * @param timestamp the time of the event in milliseconds since 1970
  * @param implied whether the event repeats that of a primitive under the name of its group or
  *     clone; only a pattern that selects a resource by name matches it
+ * @param cause why it left the previous node
  */
 @Role(Role.Type.EVENT)
 @Timestamp("timestamp")
 @Expires(ClusterEvent.EXPIRY)
 public record ResourceMoved(
-    String resource, String from, String node, boolean failover, long timestamp, boolean implied)
+    String resource,
+    String from,
+    String node,
+    boolean failover,
+    long timestamp,
+    boolean implied,
+    MoveCause cause)
     implements ClusterEvent {}

@@ -59,7 +59,11 @@ final class ConclusionValidator {
           "WaitForFencing");
 
   private static final Set<String> NON_NEGATIVE =
-      Set.of("FailureLimit.threshold", "CapacityDemand.amount");
+      Set.of(
+          "FailureLimit.threshold",
+          "CapacityDemand.amount",
+          "MoveLimit.moves",
+          "MoveLimit.periodSeconds");
 
   private static final Map<Class<?>, ConclusionValidator> BY_TYPE =
       Stream.concat(

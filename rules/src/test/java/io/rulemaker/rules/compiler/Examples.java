@@ -80,7 +80,7 @@ final class Examples {
     }
     facts.addAll(
         List.of(
-            new DecisionTime(NOW_MS / 1000, 12, 0, 1),
+            new DecisionTime(NOW_MS / 1000, 12, 0, 1, 2026, 1, 5, "2026-01-05"),
             new ClusterOption("limit", "9"),
             fact(Running.class, "a", "n1", ResourceRole.STARTED, List.of()).build(),
             new FailCount("a", "n1", 2, false),

@@ -1,6 +1,5 @@
 package io.rulemaker.cli.adopt;
 
-import java.util.stream.Collectors;
 import io.rulemaker.admin.AdoptedTickets;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.cib.Element;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -124,7 +124,7 @@ public final class AdoptCommand implements Callable<Integer> {
       names = "--force",
       description =
           "Proceed even if the cluster uses unsupported features, holds a ticket of booth, or"
- + " resources would move.")
+              + " resources would move.")
   private boolean force;
 
   @Option(

@@ -298,13 +298,15 @@ class AdoptCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource(quoteCharacter = '"', value = {
-    "granted='true' expires='99', stop, false",
-    "granted='1' expires='99', fence, false",
-    "granted='true' expires='99', freeze, true",
-    "granted='false' expires='99', stop, true",
-    "granted='true', stop, true"
-  })
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "granted='true' expires='99', stop, false",
+        "granted='1' expires='99', fence, false",
+        "granted='true' expires='99', freeze, true",
+        "granted='false' expires='99', stop, true",
+        "granted='true', stop, true"
+      })
   void rejectsSiteThatCouldLoseTicketUnnoticed(String state, String loss, boolean adoptable)
       throws Exception {
     corosync(3, "", "");

@@ -10,6 +10,7 @@ import io.rulemaker.rules.place.ColocationPreference;
 import io.rulemaker.rules.place.HealthScore;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.PromotionPreference;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.ShutdownLock;
 import io.rulemaker.rules.place.Stickiness;
@@ -34,6 +35,7 @@ record FiredRules(Cluster cluster) {
           HealthScore.class,
           ShutdownLock.class,
           PromotionVeto.class,
+          PromotionPreference.class,
           ColocationPreference.class);
 
   /** The facts of a decision, which are collected once. */
@@ -179,6 +181,10 @@ record FiredRules(Cluster cluster) {
           && concerns(it.resource(), resource);
     } else if (conclusion instanceof HealthScore it) {
       return reason.equals(it.source()) && it.node().equals(node.name);
+    } else if (conclusion instanceof PromotionPreference it) {
+      return reason.equals(it.source())
+          && it.node().equals(node.name)
+          && concerns(it.resource(), resource);
     } else if (conclusion instanceof PromotionVeto it) {
       return reason.equals(it.source()) && concerns(it.resource(), resource);
     } else if (conclusion instanceof ColocationPreference it) {

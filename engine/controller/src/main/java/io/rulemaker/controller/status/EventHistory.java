@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,18 @@ final class EventHistory {
       }
       ofType.values().removeIf(Deque::isEmpty);
     }
+  }
+
+  /** Removes the entries of a type, except those of some subjects. */
+  void retain(Type type, Set<String> kept) {
+    subjects(type)
+        .forEach(
+            (subject, entries) -> {
+              while (!kept.contains(subject) && !entries.isEmpty()) {
+                removeOldest(entries);
+              }
+            });
+    subjects(type).values().removeIf(Deque::isEmpty);
   }
 
   private void removeOldest(Deque<RecordedEvent> entries) {

@@ -5,11 +5,13 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.event.MoveCause;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -69,7 +71,7 @@ public final class EventRecorder {
   /** Records that a node is in the cluster, unless the history already shows that. */
   public void nodeJoined(String node) {
     if (membership(node) != Type.NODE_JOINED) {
-      add(Type.NODE_JOINED, node, "", "", false);
+      add(Type.NODE_JOINED, node, "", "", null);
     }
   }
 
@@ -86,7 +88,7 @@ public final class EventRecorder {
   /** Records that a node left gracefully, unless it is already absent. */
   public void nodeLeft(String node) {
     if (!isAbsent(node)) {
-      add(Type.NODE_LEFT, node, "", "", false);
+      add(Type.NODE_LEFT, node, "", "", null);
     }
   }
 
@@ -98,7 +100,7 @@ public final class EventRecorder {
     if (isAbsent(node)) {
       return;
     }
-    add(Type.NODE_LOST, node, "", "", false);
+    add(Type.NODE_LOST, node, "", "", null);
     NodeState.of(cib, node).histories().forEach(operations -> recordLossIfActive(operations, node));
   }
 
@@ -109,7 +111,7 @@ public final class EventRecorder {
     }
     fencingBegan(node, false);
     countBegunFencing(node);
-    add(Type.NODE_FENCED, node, "", "", false);
+    add(Type.NODE_FENCED, node, "", "", null);
   }
 
   /**
@@ -122,10 +124,10 @@ public final class EventRecorder {
       operations.entries().stream()
           .filter(entry -> entry.isLastFailureOf(operations.resource()) && !entry.isActiveProbe())
           .map(failure -> RecordedEvent.cause(failure.xml()))
-          .forEach(cause -> add(Type.FENCING_BEGUN, node, operations.resource(), cause, false));
+          .forEach(cause -> add(Type.FENCING_BEGUN, node, operations.resource(), cause, null));
     }
     if (demanded) {
-      add(Type.FENCING_BEGUN, node, "", RecordedEvent.POLICY, false);
+      add(Type.FENCING_BEGUN, node, "", RecordedEvent.POLICY, null);
     }
   }
 
@@ -137,7 +139,7 @@ public final class EventRecorder {
     history.latestOfEachSubject(Type.FENCING_BEGUN).stream()
         .filter(begun -> begun.node().equals(node))
         .filter(begun -> counted == null || begun.timeMs() > counted.timeMs())
-        .forEach(begun -> add(Type.FENCING_CAUSE, node, begun.resource(), begun.detail(), false));
+        .forEach(begun -> add(Type.FENCING_CAUSE, node, begun.resource(), begun.detail(), null));
   }
 
   private @Nullable Type membership(String node) {
@@ -172,15 +174,20 @@ public final class EventRecorder {
 
   private void resourceLost(String resource, String node, boolean promoted) {
     if (promoted) {
-      add(Type.DEMOTION, node, resource, "", true);
+      add(Type.DEMOTION, node, resource, "", MoveCause.NODE_LOST);
     }
-    add(Type.RESOURCE_LOST, node, resource, promoted ? Role.PROMOTED.name() : "", true);
+    add(
+        Type.RESOURCE_LOST,
+        node,
+        resource,
+        promoted ? Role.PROMOTED.name() : "",
+        MoveCause.NODE_LOST);
   }
 
   /** Records a failed operation. */
   public void operationFailed(String resource, String node, String operation, Failure failure) {
     recovering.add(node);
-    add(Type.FAILURE, node, resource, operation, false, failure);
+    add(Type.FAILURE, node, resource, operation, null, failure);
   }
 
   /**
@@ -204,14 +211,14 @@ public final class EventRecorder {
   private void started(
       String resource, String node, boolean anonymous, @Nullable String migratedFrom) {
     RecordedEvent before = history.latest(resource, Type.START, Type.STOP, Type.RESOURCE_LOST);
-    add(Type.START, node, resource, "", false);
+    add(Type.START, node, resource, "", null);
     if (migratedFrom != null) {
-      add(Type.MOVE, node, resource, migratedFrom, recovering.contains(migratedFrom));
+      add(Type.MOVE, node, resource, migratedFrom, causeOfLeaving(resource, migratedFrom));
     } else if (!anonymous && before != null && !before.node().equals(node)) {
       // If the previous event is a start, no stop was recorded on the old node. Treat the move as a
       // failover.
-      boolean failover = before.failover() || before.type() == Type.START;
-      add(Type.MOVE, node, resource, before.node(), failover);
+      MoveCause cause = before.type() == Type.START ? MoveCause.NODE_LOST : before.cause();
+      add(Type.MOVE, node, resource, before.node(), cause);
     }
   }
 
@@ -221,21 +228,35 @@ public final class EventRecorder {
     }
     if (!isCleanup(resource, node, Task.START, Type.START)) {
       hasStopped = true;
-      add(Type.STOP, node, resource, "", recovering.contains(node));
+      add(Type.STOP, node, resource, "", causeOfLeaving(resource, node));
     }
   }
 
   private void promoted(String resource, String node) {
     RecordedEvent before = history.latest(resource, Type.PROMOTION, Type.DEMOTION);
-    add(Type.PROMOTION, node, resource, "", false);
+    add(Type.PROMOTION, node, resource, "", null);
     if (before != null && before.type() == Type.DEMOTION && !before.node().equals(node)) {
-      add(Type.MOVE, node, resource, before.node(), before.failover());
+      add(Type.MOVE, node, resource, before.node(), before.cause());
     }
   }
 
   private void demoted(String resource, String node) {
     if (!isCleanup(resource, node, Task.PROMOTE, Type.PROMOTION)) {
-      add(Type.DEMOTION, node, resource, "", recovering.contains(node));
+      add(Type.DEMOTION, node, resource, "", causeOfLeaving(resource, node));
+    }
+  }
+
+  private MoveCause causeOfLeaving(String resource, String node) {
+    return recovering.contains(node) ? MoveCause.FAILURE : MoveCauses.of(cib, resource, node);
+  }
+
+  /** Records the conditions that have begun to hold, and forgets those that have ended. */
+  public void conditionsHold(List<String> details) {
+    history.retain(Type.CONDITION, Set.copyOf(details));
+    for (String detail : details) {
+      if (history.latest(detail, Type.CONDITION) == null) {
+        add(Type.CONDITION, "", "", detail, null);
+      }
     }
   }
 
@@ -261,7 +282,7 @@ public final class EventRecorder {
     if (hasStopped || !recovering.isEmpty()) {
       hasStopped = false;
       recovering.clear();
-      add(Type.RECOVERY, "", "", "", false);
+      add(Type.RECOVERY, "", "", "", null);
     }
   }
 
@@ -279,14 +300,15 @@ public final class EventRecorder {
         nowMs,
         entry ->
             entry.resource().isEmpty()
-                ? entry.type() == Type.RECOVERY || isNode.test(entry.node())
+                ? entry.node().isEmpty() || isNode.test(entry.node())
                 : resources.contains(entry.resource())
                     || resources.contains(entry.resource() + ":0"));
     history.trim(maxEarlierEvents);
   }
 
-  private void add(Type type, String node, String resource, String detail, boolean failover) {
-    add(type, node, resource, detail, failover, null);
+  private void add(
+      Type type, String node, String resource, String detail, @Nullable MoveCause cause) {
+    add(type, node, resource, detail, cause, null);
   }
 
   private void add(
@@ -294,11 +316,11 @@ public final class EventRecorder {
       String node,
       String resource,
       String detail,
-      boolean failover,
+      @Nullable MoveCause cause,
       @Nullable Failure failure) {
     long quorateTerm = Booleans.isTrue(cib.get("have-quorum")) ? term : 0;
     history.add(
-        new RecordedEvent(type, nowMs, node, resource, detail, failover, quorateTerm, failure));
+        new RecordedEvent(type, nowMs, node, resource, detail, cause, quorateTerm, failure));
     recorded++;
   }
 }

@@ -74,7 +74,7 @@ class EventHistoryTest {
   }
 
   private void add(Type type, String resource, long timeMs) {
-    history.add(new RecordedEvent(type, timeMs, "n1", resource, "", false, 1, null));
+    history.add(new RecordedEvent(type, timeMs, "n1", resource, "", null, 1, null));
   }
 
   private List<Long> times(Type type, String resource) {

@@ -1,6 +1,5 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.membership.core.Quorum;
 import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.cib.value.ExitCode;
@@ -25,6 +24,7 @@ import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.FencingHistory;
 import io.rulemaker.membership.leader.context.LeaderContext;

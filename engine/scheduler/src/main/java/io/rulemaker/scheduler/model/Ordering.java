@@ -19,4 +19,19 @@ public record Ordering(
     Resource thenResource,
     Task thenTask,
     Action then,
-    int kinds) {}
+    int kinds) {
+
+  /**
+   * Excludes the orderings that the scheduler derives for probes, migrations and anti-colocations.
+   */
+  public boolean isBetweenResources() {
+    return first == null
+        && then == null
+        && firstResource != thenResource
+        && !firstResource.isAncestorOf(thenResource)
+        && !thenResource.isAncestorOf(firstResource)
+        && (kinds & Kind.ANTI) == 0
+        && firstTask != Task.MONITOR
+        && (thenTask == Task.START || thenTask == Task.PROMOTE || Tasks.deactivates(thenTask));
+  }
+}

@@ -40,6 +40,9 @@ public final class Placement {
   /** The location constraints that apply to the Promoted role (CL-30). */
   public final List<LocationPreference> locations = new ArrayList<>();
 
+  /** The scores that rank instances for promotion, but do not decide which are eligible. */
+  public final List<LocationPreference> promotionPreferences = new ArrayList<>();
+
   Placement(ResourceConfig config) {
     priority = config.priority();
     nextRole = config.disabled() ? config.requestedRole() : Role.UNKNOWN;

@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.rules.fact.AttributeAge;
+import io.rulemaker.rules.fact.ConditionAge;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeUptime;
@@ -13,11 +14,18 @@ import java.time.ZonedDateTime;
 public final class ClockFacts {
   private ClockFacts() {}
 
-  /** Returns the current-time fact, with the hour, minute and weekday in the given zone. */
+  /** Returns the current-time fact, with the date and time in the given zone. */
   public static DecisionTime decisionTime(long time, ZoneId zone) {
     ZonedDateTime local = Instant.ofEpochSecond(time).atZone(zone);
     return new DecisionTime(
-        time, local.getHour(), local.getMinute(), local.getDayOfWeek().getValue());
+        time,
+        local.getHour(),
+        local.getMinute(),
+        local.getDayOfWeek().getValue(),
+        local.getYear(),
+        local.getMonthValue(),
+        local.getDayOfMonth(),
+        local.toLocalDate().toString());
   }
 
   /**
@@ -31,6 +39,9 @@ public final class ClockFacts {
     }
     if (fact instanceof AttributeAge age) {
       return new AttributeAge(age.node(), age.name(), age.value(), age.seconds() + elapsed);
+    }
+    if (fact instanceof ConditionAge age) {
+      return new ConditionAge(age.name(), age.subject(), age.seconds() + elapsed);
     }
     if (fact instanceof LastStart start) {
       return new LastStart(

@@ -12,6 +12,7 @@ import io.rulemaker.rules.place.ColocationPreference;
 import io.rulemaker.rules.place.LeaveAlone;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.ProbeMode;
+import io.rulemaker.rules.place.PromotionPreference;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.rules.relate.ColocationSetting;
@@ -313,6 +314,23 @@ final class ConclusionApplier {
     Resource promotable = resource == null ? null : promotable(source, resource);
     if (promotable != null) {
       promotable.placement.vetoPromotion(source);
+    }
+  }
+
+  /** Records a preference, which takes effect during role selection. */
+  void preferPromotion(PromotionPreference preference) {
+    String source = source(preference, preference.source());
+    Resource resource = resource(source, preference.resource());
+    Resource promotable = resource == null ? null : promotable(source, resource);
+    Node node = node(source, preference.node());
+    if (promotable != null && node != null) {
+      promotable.placement.promotionPreferences.add(
+          new LocationPreference(
+              source,
+              promotable,
+              Map.of(node, preference.score()),
+              Role.PROMOTED,
+              Discovery.ALWAYS));
     }
   }
 

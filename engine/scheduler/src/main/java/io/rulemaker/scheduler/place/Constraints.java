@@ -9,6 +9,7 @@ import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.place.ColocationPreference;
 import io.rulemaker.rules.place.LeaveAlone;
 import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.PromotionPreference;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.scheduler.constraint.OrderConstraints;
 import io.rulemaker.scheduler.model.Cluster;
@@ -87,6 +88,7 @@ public final class Constraints {
         .forEach(applier::addColocation);
     sorted(conclusions, LeaveAlone.class).forEach(applier::leaveAlone);
     sorted(conclusions, PromotionVeto.class).forEach(applier::vetoPromotion);
+    sorted(conclusions, PromotionPreference.class).forEach(applier::preferPromotion);
   }
 
   private static <T> List<T> sorted(Conclusions conclusions, Class<T> type) {

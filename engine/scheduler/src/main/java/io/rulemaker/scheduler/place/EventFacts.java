@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.event.MoveCause;
 import io.rulemaker.rules.event.NodeFenced;
 import io.rulemaker.rules.event.NodeJoined;
 import io.rulemaker.rules.event.NodeLeft;
@@ -18,6 +19,7 @@ import io.rulemaker.scheduler.status.RecordedEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Converts the event history to the events that custom policies match. */
@@ -68,8 +70,16 @@ final class EventFacts {
       case START -> new ResourceStarted(name, node, at, implied);
       case STOP -> new ResourceStopped(name, node, at, implied);
       case PROMOTION -> new ResourcePromoted(name, node, at, implied);
-      case MOVE -> new ResourceMoved(name, entry.detail(), node, entry.failover(), at, implied);
-      case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY -> null;
+      case MOVE ->
+          new ResourceMoved(
+              name,
+              entry.detail(),
+              node,
+              entry.failover(),
+              at,
+              implied,
+              Objects.requireNonNullElse(entry.cause(), MoveCause.UNKNOWN));
+      case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY, CONDITION -> null;
     };
   }
 

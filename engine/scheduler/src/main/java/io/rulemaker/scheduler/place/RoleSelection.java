@@ -15,11 +15,15 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
 /** Chooses which assigned instances of a promotable clone are promoted (CL-30 to CL-35). */
 final class RoleSelection {
+  private static final int MAX_PREFERENCE = 100 * Score.INFINITY;
+
   private final AssignmentRun run;
   private final Cluster cluster;
   private final Clone clone;
@@ -45,6 +49,7 @@ final class RoleSelection {
     for (Resource instance : clone.instances) {
       finalScores.put(instance, finalScore(instance));
     }
+    addPreferences();
     InstanceOrder order = new InstanceOrder(run, clone);
     StableMergeSort.sort(clone.instances, (a, b) -> compare(a, b, order));
     clone.placement.allowed().resetCounts();
@@ -150,6 +155,49 @@ final class RoleSelection {
     return priority < 0 ? priority : clone.placement.allowed().scoreOrBanned(node);
   }
 
+  /**
+   * Adds the promotion preferences to the scores of the eligible instances, with a common offset
+   * that keeps them eligible. A sum may exceed INFINITY, so that it does not hide the agent's
+   * ranking. A mandatory score stays above all sums.
+   */
+  private void addPreferences() {
+    Map<Resource, Integer> preferences = new LinkedHashMap<>();
+    for (Resource instance : clone.instances) {
+      int score = finalScores.get(instance);
+      if (score >= Score.INFINITY) {
+        finalScores.put(instance, Integer.MAX_VALUE);
+      } else if (score >= 0) {
+        preferences.put(instance, preference(instance, Instances.onlyAssigned(instance)));
+      }
+    }
+    int offset = -Math.min(0, preferences.values().stream().min(Integer::compare).orElse(0));
+    preferences.forEach(
+        (instance, preference) -> {
+          finalScores.merge(instance, preference + offset, Integer::sum);
+          if (offset > 0) {
+            run.recorder.contributed(
+                instance, Instances.onlyAssigned(instance), offset, NegativePreferences.SOURCE);
+          }
+        });
+  }
+
+  /** An instance of a bundle is also matched by the host of its container. */
+  private int preference(Resource instance, Node node) {
+    Node host = node.isBundleNode() ? node.connection().launcher().placement.assigned() : node;
+    long sum = 0;
+    for (Resource owner : List.of(clone, instance)) {
+      for (LocationPreference each : owner.placement.promotionPreferences) {
+        for (Map.Entry<Node, Integer> score : each.scores().entrySet()) {
+          if (score.getKey() == node || score.getKey() == host) {
+            sum += score.getValue();
+            run.recorder.contributed(instance, node, score.getValue(), each.id());
+          }
+        }
+      }
+    }
+    return (int) Math.max(-MAX_PREFERENCE, Math.min(MAX_PREFERENCE, sum));
+  }
+
   private int compare(Resource a, Resource b, InstanceOrder order) {
     int byScore = Integer.compare(finalScores.get(b), finalScores.get(a));
     if (byScore != 0) {
@@ -161,7 +209,7 @@ final class RoleSelection {
 
   /** Promotes the instance if it is eligible, and otherwise leaves it unpromoted (CL-35). */
   private void chooseRole(Resource instance) {
-    int score = finalScores.get(instance);
+    int score = Math.min(finalScores.get(instance), Score.INFINITY);
     Node node = Instances.onlyAssigned(instance);
     run.scores.promotion(instance, node, score);
     String veto = findVeto(instance, node, score);

@@ -10,6 +10,7 @@ import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.AttributeAge;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.ConditionAge;
 import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
@@ -30,6 +31,7 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.AttributeAges;
+import io.rulemaker.scheduler.status.ConditionAges;
 import io.rulemaker.scheduler.status.InterruptedStops;
 import io.rulemaker.scheduler.status.LastKnownLocations;
 import io.rulemaker.scheduler.status.StatusReader;
@@ -110,7 +112,13 @@ public final class UserFacts {
     Cluster seen = new Cluster(cib, now, PolicySet.builtIn());
     ConfigurationReader.read(seen);
     StatusReader.read(seen);
-    return new UserFacts(seen, policies, Scope.OBSERVED).collect();
+    List<Object> facts = new UserFacts(seen, policies, Scope.OBSERVED).collect();
+    UserPolicies user = policies.user().orElse(null);
+    if (user != null && user.match(ConditionAge.class)) {
+      ConditionAges.of(seen).derive(user, facts, policies::deriveUser);
+      facts.addAll(ConditionAges.of(seen).facts());
+    }
+    return facts;
   }
 
   /** Returns the facts of a cluster whose configuration and status have been read. */
@@ -149,6 +157,7 @@ public final class UserFacts {
     if (observed && policies != null && policies.match(AttributeAge.class)) {
       facts.addAll(AttributeAges.facts(cluster));
     }
+    facts.addAll(ConditionAges.of(cluster).facts());
     cluster.resources.forEach(top -> addTree(top, withInterrupted));
     if (observed && isUsedByPolicy(NodeCapacity.class)) {
       facts.addAll(new CapacityFacts(cluster).facts());

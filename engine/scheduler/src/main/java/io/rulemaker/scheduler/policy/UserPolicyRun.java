@@ -19,6 +19,7 @@ import io.rulemaker.scheduler.model.Problem.Code;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
+import io.rulemaker.scheduler.status.ConditionAges;
 import io.rulemaker.scheduler.status.FencingLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,9 +40,15 @@ public final class UserPolicyRun {
   private final Cluster cluster;
   private final Conclusions conclusions;
 
-  private UserPolicyRun(Cluster cluster, IncrementalEvaluator rules, List<Object> facts) {
+  private UserPolicyRun(Cluster cluster, Conclusions conclusions) {
     this.cluster = cluster;
-    this.conclusions = rules.derive(facts);
+    this.conclusions = conclusions;
+  }
+
+  private static Conclusions deriveWithAges(
+      Cluster cluster, IncrementalEvaluator rules, List<Object> facts) {
+    return ConditionAges.of(cluster)
+        .derive(cluster.policies.user().orElseThrow(), facts, rules::derive);
   }
 
   /**
@@ -52,13 +59,13 @@ public final class UserPolicyRun {
       return;
     }
     boolean needsStatus = cluster.policies.user().get().needsStatusPass();
+    IncrementalEvaluator rules = UserRules.of(cluster).afterConfiguration();
     UserPolicyRun run =
         new UserPolicyRun(
             cluster,
-            UserRules.of(cluster).afterConfiguration(),
             needsStatus
-                ? UserFacts.withPredictedStatus(cluster)
-                : UserFacts.ofConfiguration(cluster));
+                ? deriveWithAges(cluster, rules, UserFacts.withPredictedStatus(cluster))
+                : rules.derive(UserFacts.ofConfiguration(cluster)));
     run.applyQuorum();
     ResourceDemands demands = new ResourceDemands(cluster, run.conclusions);
     run.safest(FailureLimit.class, cluster::report).forEach(demands::apply);
@@ -79,7 +86,9 @@ public final class UserPolicyRun {
     // Add the retained bans of disabled files as facts, because some rules derive bans from other
     // bans.
     cluster.userConclusions.each((ban, rule) -> facts.add(ban));
-    UserPolicyRun run = new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), facts);
+    UserPolicyRun run =
+        new UserPolicyRun(
+            cluster, deriveWithAges(cluster, UserRules.of(cluster).afterStatus(), facts));
     cluster.userConclusions.addIf(
         run.conclusions,
         (demand, rule) ->

@@ -18,7 +18,8 @@ public final class UserRules {
     this.policies = policies;
   }
 
-  static UserRules of(Cluster cluster) {
+  /** Returns the evaluators that a scheduler run uses. */
+  public static UserRules of(Cluster cluster) {
     return cluster.part(UserRules.class, c -> new UserRules(c.policies));
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.rules.event.MoveCause;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +20,9 @@ import java.util.stream.Collectors;
  * @param timeMs the time in epoch milliseconds; unique within the event history
  * @param resource the id of the resource's operation history; empty for a node event
  * @param detail the failed operation for FAILURE, the previous node for MOVE, and {@code PROMOTED}
- *     for RESOURCE_LOST if the resource was promoted, and the cause for FENCING_CAUSE; otherwise
- *     empty
- * @param failover whether a failure or the loss of a node caused a stop, demotion or move
+ *     for RESOURCE_LOST if the resource was promoted, and the cause for FENCING_CAUSE, and the name
+ *     and subject of a CONDITION; otherwise empty
+ * @param cause why a resource left the node in a stop, demotion, loss or move; otherwise null
  * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
  * @param failure how the operation of a FAILURE ended; null for the other types
  */
@@ -31,7 +32,7 @@ public record RecordedEvent(
     String node,
     String resource,
     String detail,
-    boolean failover,
+    MoveCause cause,
     long term,
     Failure failure) {
   /** The name of the element that holds the event history in the status section. */
@@ -109,17 +110,19 @@ public record RecordedEvent(
     /** A fencing was requested for such a cause. A leader that is fenced records no result. */
     FENCING_BEGUN,
     /** The cluster completed a transition after a failure or a stop. */
-    RECOVERY;
+    RECOVERY,
+    /** A condition of a custom rule began to hold. The entry is removed when it ends. */
+    CONDITION;
 
     /** Returns whether policies can match this type. The other types help detect failovers. */
     public boolean isVisible() {
       return switch (this) {
-        case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY -> false;
+        case RESOURCE_LOST, DEMOTION, FENCING_CAUSE, FENCING_BEGUN, RECOVERY, CONDITION -> false;
         default -> true;
       };
     }
 
-    private String text() {
+    String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
@@ -161,9 +164,21 @@ public record RecordedEvent(
         element.get("node", ""),
         element.get("resource", ""),
         element.get("detail", ""),
-        Booleans.isTrue(element.get("failover")),
+        causeOf(element),
         Integers.parse(element.get("term")).orElse(0),
         type == Type.FAILURE ? Failure.of(element) : null);
+  }
+
+  private static MoveCause causeOf(Element element) {
+    return Arrays.stream(MoveCause.values())
+        .filter(cause -> cause.name().equals(element.get("cause")))
+        .findFirst()
+        .orElse(Booleans.isTrue(element.get("failover")) ? MoveCause.FAILURE : null);
+  }
+
+  /** Returns whether a failure or the loss of a node caused a stop, demotion or move. */
+  public boolean failover() {
+    return cause != null && cause.isFailover();
   }
 
   /** Returns the time of an {@code <event>} element in ms, which also identifies it. */
@@ -180,7 +195,8 @@ public record RecordedEvent(
             .set("node", node.isEmpty() ? null : node)
             .set("resource", resource.isEmpty() ? null : resource)
             .set("detail", detail.isEmpty() ? null : detail)
-            .set("failover", failover ? "true" : null)
+            .set("failover", failover() ? "true" : null)
+            .set("cause", cause == null ? null : cause.name())
             .set("term", Long.toString(term));
     return failure == null ? event : failure.addTo(event);
   }
@@ -190,11 +206,14 @@ public record RecordedEvent(
     if (type == Type.FENCING_CAUSE || type == Type.FENCING_BEGUN) {
       return String.join(" ", node, resource, detail);
     }
+    if (type == Type.CONDITION) {
+      return detail;
+    }
     return resource.isEmpty() ? node : resource;
   }
 
   /** Returns a copy with a different time. */
   public RecordedEvent at(long otherMs) {
-    return new RecordedEvent(type, otherMs, node, resource, detail, failover, term, failure);
+    return new RecordedEvent(type, otherMs, node, resource, detail, cause, term, failure);
   }
 }

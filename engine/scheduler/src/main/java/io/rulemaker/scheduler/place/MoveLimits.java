@@ -1,0 +1,211 @@
+package io.rulemaker.scheduler.place;
+
+import static java.util.Collections.disjoint;
+
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.demand.MoveLimit;
+import io.rulemaker.rules.place.PromotionPreference;
+import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Postpones the moves that exceed a {@link MoveLimit}. One trial assignment shows what would move,
+ * and another what moves even if everything is held back. A resource is held by a finite score, so
+ * a limit never overrides a ban and never stops anything. On a node in standby, where no score
+ * counts, it is left alone until its turn.
+ */
+@NullMarked
+public final class MoveLimits {
+  /** Outweighs any preference, but not a mandatory constraint. */
+  private static final int HOLDING_SCORE = 500_000;
+
+  private record Limit(String name, int moves, int periodSeconds) {}
+
+  /** The top-level resources under a limit, by ID, each with the rule that put it there. */
+  private final Map<Limit, Map<String, Derivation>> limits = new LinkedHashMap<>();
+
+  private final Cluster cluster;
+
+  private MoveLimits(Cluster cluster) {
+    this.cluster = cluster;
+    List<MoveLimit> concluded = new ArrayList<>(cluster.userConclusions.of(MoveLimit.class));
+    concluded.sort(Comparator.comparing(MoveLimit::toString));
+    ConclusionApplier applier = new ConclusionApplier(cluster);
+    for (MoveLimit each : concluded) {
+      Resource named = applier.resource(applier.source(each, each.set()), each.resource());
+      if (named != null && !named.config.fenceDevice()) {
+        limits
+            .computeIfAbsent(
+                new Limit(each.set(), each.moves(), each.periodSeconds()), key -> new HashMap<>())
+            .put(named.rootIncludingBundle().id, cluster.userConclusions.derivationOf(each));
+      }
+    }
+  }
+
+  /** Returns whether a limit may have postponed a move, so that another decision must follow. */
+  public static boolean exist(Cluster cluster) {
+    return !cluster.userConclusions.of(MoveLimit.class).isEmpty();
+  }
+
+  /**
+   * Holds back the resources that may not move yet. Call before the constraints are read.
+   *
+   * @param trial observes the same CIB again, prepares the result, and assigns its resources
+   */
+  public static void apply(Cluster cluster, Function<Consumer<Cluster>, Cluster> trial) {
+    // Without quorum, resources must be free to stop.
+    if (exist(cluster) && cluster.quorate) {
+      new MoveLimits(cluster).postpone(trial);
+    }
+  }
+
+  private void postpone(Function<Consumer<Cluster>, Cluster> trial) {
+    PlannedMoves wanted = new PlannedMoves(trial.apply(unchanged -> {}));
+    List<Set<String>> waiting = new ArrayList<>(wanted.units());
+    waiting.removeIf(unit -> limits.values().stream().allMatch(m -> disjoint(m.keySet(), unit)));
+    Set<String> released = new HashSet<>(wanted.underWay);
+    for (Set<String> unit : waiting) {
+      if (!disjoint(unit, wanted.underWay)
+          || !disjoint(wanted.withPrerequisites(unit), wanted.impaired)) {
+        released.addAll(unit);
+      }
+    }
+    waiting.removeIf(released::containsAll);
+    if (waiting.isEmpty()) {
+      return;
+    }
+    PlannedMoves forced =
+        new PlannedMoves(trial.apply(copy -> hold(copy, wanted, waiting, released)));
+    for (Set<String> unit : waiting) {
+      if (!disjoint(unit, forced.moving) || !disjoint(unit, forced.impaired)) {
+        released.addAll(unit);
+      }
+    }
+    waiting.removeIf(released::containsAll);
+    waiting.sort(Comparator.comparing(unit -> standbyNodes(cluster, unit).isEmpty()));
+    Map<Limit, Long> completed = new HashMap<>();
+    limits.keySet().forEach(limit -> completed.put(limit, completedMoves(limit)));
+    for (Set<String> unit : waiting) {
+      if (limits.keySet().stream()
+          .allMatch(each -> permits(each, unit, released, completed.getOrDefault(each, 0L)))) {
+        released.addAll(unit);
+      }
+    }
+    waiting.removeIf(released::containsAll);
+    hold(cluster, wanted, waiting, released);
+  }
+
+  /**
+   * Returns whether a limit has room for a unit. A unit that is larger than the limit moves alone.
+   * A node in standby is drained without a pause, because an operator is waiting for it.
+   */
+  private boolean permits(Limit limit, Set<String> unit, Set<String> released, long completed) {
+    Set<String> members = members(limit).keySet();
+    long size = unit.stream().filter(members::contains).count();
+    boolean drains = !standbyNodes(cluster, unit).isEmpty();
+    long used = released.stream().filter(members::contains).count() + (drains ? 0 : completed);
+    return size == 0 || used + size <= limit.moves || (used == 0 && (drains || limit.moves > 0));
+  }
+
+  private Map<String, Derivation> members(Limit limit) {
+    return limits.getOrDefault(limit, Map.of());
+  }
+
+  /** Counts the moves within the period, and requests a decision for when each has left it. */
+  private long completedMoves(Limit limit) {
+    if (limit.periodSeconds == 0) {
+      return 0;
+    }
+    Set<String> names = new HashSet<>();
+    Set<String> anonymous = new HashSet<>();
+    for (String id : members(limit).keySet()) {
+      Resource top = cluster.resource(id);
+      for (Resource service : top.hasInstances() ? top.children() : List.of(top)) {
+        // A group moves with its first member. Anonymous instances record only their stops.
+        for (Primitive first : service.primitives().stream().limit(1).toList()) {
+          boolean shared = top.hasInstances() && !first.isUnique();
+          String name = shared ? InstanceIds.stripInstanceNumber(first.id) : first.id;
+          names.add(name);
+          if (shared) {
+            anonymous.add(name);
+          }
+        }
+      }
+    }
+    long count = 0;
+    for (RecordedEvent entry : RecordedEvent.in(cluster.cib)) {
+      long expiry = entry.timeMs() / 1000 + 1 + limit.periodSeconds;
+      boolean moved =
+          entry.type() == RecordedEvent.Type.MOVE
+              ? names.contains(entry.resource())
+              : entry.type() == RecordedEvent.Type.STOP && anonymous.contains(entry.resource());
+      if (moved && !entry.failover() && expiry > cluster.now) {
+        cluster.requestRecheckAt(expiry);
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Holds all limited resources that are not released, lest they move in place of the others. */
+  private void hold(
+      Cluster target, PlannedMoves wanted, List<Set<String>> waiting, Set<String> released) {
+    limits.forEach(
+        (limit, members) ->
+            members.forEach(
+                (id, rule) -> {
+                  if (!released.contains(id) && !wanted.impaired.contains(id)) {
+                    stick(target, id, "move limit '" + limit.name + "'", rule);
+                  }
+                }));
+    for (Set<String> unit : waiting) {
+      Set<Node> standby = standbyNodes(target, unit);
+      wanted.withPrerequisites(unit).stream()
+          .flatMap(id -> target.resource(id).primitives().stream())
+          .filter(part -> !disjoint(part.seen.activeOn, standby))
+          .forEach(part -> part.placement.markUnmanaged());
+    }
+  }
+
+  private static void stick(Cluster target, String id, String reason, Derivation rule) {
+    Set<Object> conclusions = new LinkedHashSet<>();
+    for (Primitive part : target.resource(id).primitives()) {
+      for (Node node : part.seen.activeOn) {
+        if (!node.isBundleNode()) {
+          conclusions.add(new Stickiness(id, node.name, HOLDING_SCORE, reason));
+        }
+        if (part.role() == Role.PROMOTED) {
+          conclusions.add(new PromotionPreference(id, node.name, HOLDING_SCORE, reason));
+        }
+      }
+    }
+    conclusions.forEach(each -> target.userConclusions.add(each, rule));
+  }
+
+  /** Returns the nodes of a unit that an operator has put into standby, and that stay up. */
+  private static Set<Node> standbyNodes(Cluster target, Set<String> unit) {
+    Set<Node> nodes = new HashSet<>();
+    unit.forEach(
+        id -> target.resource(id).primitives().forEach(part -> nodes.addAll(part.seen.activeOn)));
+    nodes.removeIf(node -> !node.standby() || node.standbyOnFail() || node.shuttingDown());
+    return nodes;
+  }
+}

@@ -1,0 +1,146 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Ordering;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
+import io.rulemaker.scheduler.status.InterruptedStops;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** What an assignment does to the top-level resources of a cluster, which are given by ID. */
+@NullMarked
+final class PlannedMoves {
+  private static final int MANDATORY = Kind.FORCE | Kind.NEED | Kind.NEED_PROMOTED | Kind.BLOCK;
+
+  /** The resources that change their nodes or their primary, in the order of the assignment. */
+  final Set<String> moving = new LinkedHashSet<>();
+
+  /** The resources whose start, stop or migration has begun. */
+  final Set<String> underWay = new HashSet<>();
+
+  /** The resources that have failed, were lost, or will no longer run or have a primary. */
+  final Set<String> impaired = new HashSet<>();
+
+  private final Map<String, Set<String>> prerequisites = new HashMap<>();
+
+  /** Reads a cluster whose resources are all assigned. */
+  PlannedMoves(Cluster assigned) {
+    InterruptedStops stops = new InterruptedStops(assigned);
+    assigned.resources.stream()
+        .filter(top -> !top.config.fenceDevice())
+        .forEach(top -> classify(top, stops));
+    assigned.colocations.stream()
+        .filter(each -> each.mandatory() && each.score() > 0)
+        .forEach(each -> addPrerequisite(each.dependent(), each.primary()));
+    assigned.orderings.forEach(this::addPrerequisite);
+  }
+
+  private void classify(Resource top, InterruptedStops stops) {
+    List<Primitive> parts = top.primitives();
+    Set<Node> from = currentNodes(parts, part -> true);
+    Set<Node> to = nextNodes(parts, part -> true);
+    Set<Node> primaries = currentNodes(parts, part -> part.role() == Role.PROMOTED);
+    Set<Node> nextPrimaries = nextNodes(parts, part -> part.nextRole() == Role.PROMOTED);
+    if (isExchanged(from, to) || isExchanged(primaries, nextPrimaries)) {
+      moving.add(top.id);
+    }
+    boolean stopsPart =
+        !top.hasInstances()
+            && parts.stream().anyMatch(p -> p.seen.active() && p.placement.assigned() == null);
+    if (stopsPart
+        || (!from.isEmpty() && to.isEmpty())
+        || (!primaries.isEmpty() && nextPrimaries.isEmpty())
+        || !from.stream().allMatch(Node::isOnlineAndClean)
+        || parts.stream().anyMatch(Primitive::hasFailed)) {
+      impaired.add(top.id);
+    }
+    if ((primaries.isEmpty() && !nextPrimaries.isEmpty())
+        || parts.stream().anyMatch(part -> isUnderWay(part, stops))) {
+      underWay.add(top.id);
+    }
+  }
+
+  private static boolean isUnderWay(Primitive part, InterruptedStops stops) {
+    Task pending = part.seen.pendingTask();
+    return part.seen.startPending()
+        || (pending != null && pending != Task.MONITOR && pending != Task.NOTIFY)
+        || part.migrationTarget() != null
+        || !part.seen.danglingSources.isEmpty()
+        || (!part.seen.active() && part.placement.assigned() != null && stops.claim(part) != null);
+  }
+
+  private static boolean isExchanged(Set<Node> before, Set<Node> after) {
+    return !after.containsAll(before) && !before.containsAll(after);
+  }
+
+  private static Set<Node> currentNodes(List<Primitive> parts, Predicate<Primitive> filter) {
+    Set<Node> nodes = new HashSet<>();
+    parts.stream().filter(filter).forEach(part -> nodes.addAll(part.seen.activeOn));
+    return nodes;
+  }
+
+  private static Set<Node> nextNodes(List<Primitive> parts, Predicate<Primitive> filter) {
+    Set<Node> nodes = new HashSet<>();
+    parts.stream()
+        .filter(part -> filter.test(part) && part.placement.assigned() != null)
+        .forEach(part -> nodes.add(part.placement.assigned()));
+    return nodes;
+  }
+
+  private void addPrerequisite(Ordering ordering) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    if (ordering.isBetweenResources() && (ordering.kinds() & MANDATORY) != 0) {
+      boolean reversed = Tasks.deactivates(ordering.thenTask());
+      addPrerequisite(reversed ? first : then, reversed ? then : first);
+    }
+  }
+
+  private void addPrerequisite(Resource dependent, Resource prerequisite) {
+    prerequisites
+        .computeIfAbsent(dependent.rootIncludingBundle().id, id -> new HashSet<>())
+        .add(prerequisite.rootIncludingBundle().id);
+  }
+
+  /** Returns some resources and all that they need, directly or not. */
+  Set<String> withPrerequisites(Set<String> resources) {
+    List<String> open = new ArrayList<>(resources);
+    Set<String> reached = new HashSet<>(resources);
+    while (!open.isEmpty()) {
+      prerequisites.getOrDefault(open.remove(open.size() - 1), Set.of()).stream()
+          .filter(reached::add)
+          .forEach(open::add);
+    }
+    return reached;
+  }
+
+  /** Divides the moving resources into those that can only move together. */
+  List<Set<String>> units() {
+    Map<String, Set<String>> unitOf = new HashMap<>();
+    moving.forEach(id -> unitOf.put(id, new HashSet<>(Set.of(id))));
+    for (String id : moving) {
+      for (String needed : withPrerequisites(Set.of(id))) {
+        Set<String> unit = unitOf.getOrDefault(id, Set.of());
+        Set<String> other = unitOf.get(needed);
+        if (other != null && !unit.contains(needed)) {
+          unit.addAll(other);
+          other.forEach(each -> unitOf.put(each, unit));
+        }
+      }
+    }
+    return moving.stream().map(id -> unitOf.getOrDefault(id, Set.of())).distinct().toList();
+  }
+}

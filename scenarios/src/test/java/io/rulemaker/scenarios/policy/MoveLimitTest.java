@@ -1,0 +1,157 @@
+package io.rulemaker.scenarios.policy;
+
+import static io.rulemaker.scenarios.policy.PolicyReplay.CLONE;
+import static io.rulemaker.scenarios.policy.PolicyReplay.GROUP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.passes;
+import static io.rulemaker.scenarios.policy.PolicyReplay.rule;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Three guests run on n3, and prefer n2 once it has the attribute {@code better}. */
+class MoveLimitTest {
+  private static final String GUESTS =
+      guest("a", "")
+          + guest("b", "")
+          + guest("c", "")
+          + "primitive power stonith:fence_dummy params pcmk_host_list=\"n1 n2 n3\"\n";
+  private static final String BETTER = "attribute: {node: n2, name: better, value: 1}";
+  private static final String IN_TURN =
+      "order: [stop a on n3, start a, stop b on n3, start b, stop c on n3, start c]";
+  private static final String HOURLY = ".withPeriodSeconds( 3600 )";
+
+  @TempDir Path directory;
+
+  private static String guest(String id, String meta) {
+    return "primitive %s Dummy %s op monitor interval=10s\n".formatted(id, meta) + preferences(id);
+  }
+
+  private static String preferences(String id) {
+    return """
+        location %1$s-home %1$s 10: n3
+        location %1$s-better %1$s rule 1000: defined better
+        """
+        .formatted(id);
+  }
+
+  private static String limit(int moves, String option) {
+    return rule(
+        "ConfiguredResource( $r : id, parent == \"\" )",
+        "MoveLimit( $r, \"all\", %d )%s".formatted(moves, option));
+  }
+
+  @Test
+  void resourcesMoveOneAfterTheOther() throws Exception {
+    passes(directory, GUESTS, limit(1, ""), BETTER + ", expect: {" + IN_TURN + "}");
+  }
+
+  @Test
+  void unrelatedDecisionDoesNotBeginAnotherMove() throws Exception {
+    passes(
+        directory,
+        GUESTS,
+        limit(1, ""),
+        BETTER
+            + ", during: {action: start a on n2, attribute: {node: n1, name: x, value: 1}}"
+            + ", expect: {"
+            + IN_TURN
+            + "}");
+  }
+
+  @Test
+  void liveMigrationsTakeTurns() throws Exception {
+    String migrating = "meta allow-migrate=true";
+    passes(
+        directory,
+        guest("a", migrating) + guest("b", migrating),
+        limit(1, ""),
+        BETTER
+            + ", during: {action: migrate_from a, attribute: {node: n1, name: x, value: 1}}"
+            + ", expect: {order: [migrate_from a, migrate_to b], running: {b: n2}}");
+  }
+
+  @Test
+  void periodSurvivesLeaderChangeAndEndsWithoutAnyEvent() throws Exception {
+    passes(
+        directory,
+        GUESTS,
+        limit(2, ".withPeriodSeconds( 200 )"),
+        BETTER + ", wait: 100s, expect: {running: {a: n2, b: n2, c: n3}}",
+        "node-lost: n1, wait: 90s, expect: {running: {c: n3}}",
+        "wait: 20s, expect: {running: {c: n2}}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node-lost: n3", "node-leaves: n3", "standby: n3"})
+  void usedPeriodDoesNotKeepResourcesOnNodeThatCannotRunThem(String event) throws Exception {
+    passes(
+        directory,
+        GUESTS,
+        limit(1, HOURLY),
+        BETTER + ", expect: {running: {a: n2, b: n3, c: n3}}",
+        event + ", expect: {running: {a: n2, b: n2, c: n2}}");
+  }
+
+  @Test
+  void operatorAndFailedResourceAreNotLimited() throws Exception {
+    passes(
+        directory,
+        GUESTS,
+        limit(0, ""),
+        BETTER + ", expect: {nothing-moved: true}",
+        "move: {resource: a, to: n1}, expect: {running: {a: n1, b: n3}}",
+        "service-fails: b, expect: {running: {b: n2, c: n3}}");
+  }
+
+  @Test
+  void standbyDrainsInTurnAndStopsSharedStorageLast() throws Exception {
+    String storage =
+        """
+        primitive fs Dummy op monitor interval=10s
+        clone fs-clone fs meta interleave=true
+        order fs-first Mandatory: fs-clone ( a b c )
+        colocation with-fs inf: ( a b c ) fs-clone
+        """;
+    passes(
+        directory,
+        GUESTS + storage,
+        limit(1, ""),
+        "standby: n3, expect: {order: [stop a on n3, start a, stop b on n3, start b, stop c on n3,"
+            + " stop fs on n3], running: {fs: [n1, n2], c: {one-of: [n1, n2]}}}");
+  }
+
+  @Test
+  void dependentResourcesMoveTogether() throws Exception {
+    passes(
+        directory,
+        GUESTS + "order b-first Mandatory: c a\ncolocation a-with-c inf: a c\n",
+        limit(1, HOURLY),
+        BETTER + ", expect: {running: {a: n2, b: n3, c: n2}}");
+  }
+
+  @Test
+  void groupCountsOnce() throws Exception {
+    passes(
+        directory,
+        GROUP + preferences("shop") + GUESTS,
+        limit(2, HOURLY),
+        BETTER + ", expect: {running: {shop: n2, a: n2, b: n3}}");
+  }
+
+  @Test
+  void switchoverWaitsButFailoverDoesNot() throws Exception {
+    passes(
+        directory,
+        CLONE
+            + "location home db-clone rule $role=Promoted 100: #uname eq n3\n"
+            + "location better db-clone rule $role=Promoted 1000: defined better\n",
+        limit(0, ""),
+        "move: {resource: db-clone, to: n3}",
+        "clear: db-clone, expect: {promoted: {db: n3}}",
+        BETTER + ", expect: {promoted: {db: n3}}",
+        "node-lost: n3, expect: {promoted: {db: n2}}");
+  }
+}
