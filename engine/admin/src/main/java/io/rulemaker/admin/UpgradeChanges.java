@@ -134,9 +134,10 @@ public final class UpgradeChanges {
         step(context)
             .editUnvalidated(
                 (edit, state) -> {
-                  if (Upgrade.of(state.cib()).isPresent()) {
-                    end(edit, state);
+                  if (Upgrade.of(state.cib()).isEmpty()) {
+                    return "No upgrade is in progress";
                   }
+                  end(edit, state);
                   return "Ended the upgrade without waiting for all hosts";
                 });
   }

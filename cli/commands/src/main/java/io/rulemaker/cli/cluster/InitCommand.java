@@ -48,11 +48,10 @@ public final class InitCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
-      mapFallbackValue = "",
       description =
           "All members and their listen addresses, one per link (default: the address that NODE"
               + " resolves to, port 7800). With --bootstrap, specify only the names.")
-  private Map<String, String> members;
+  private List<String> members;
 
   @Option(
       names = "--node",

@@ -1,7 +1,8 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +19,18 @@ record MemberList(SortedMap<String, List<String>> addresses) {
    *
    * @param port the default port; 0 if members are connected through brokers
    */
-  static MemberList parse(Map<String, String> typed, int port) {
+  static MemberList parse(List<String> typed, int port) {
     SortedMap<String, List<String>> addresses = new TreeMap<>();
-    typed.forEach(
-        (name, text) -> addresses.put(name, AddressArgumentParser.read(name, text, port)));
+    for (String argument : typed) {
+      String[] parts = argument.split("=", 2);
+      String name = parts[0];
+      String text = parts.length == 2 ? parts[1] : "";
+      if (addresses.put(name, AddressArgumentParser.read(name, text, port)) != null) {
+        throw INVALID_ARGUMENT.exception(
+            "Member '%s' is listed twice. List it once, and separate its addresses with commas.",
+            name);
+      }
+    }
     return new MemberList(addresses);
   }
 

@@ -55,11 +55,10 @@ public final class SetupCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
-      mapFallbackValue = "",
       description =
           "All members, at least two, and their listen addresses, one per link (default: the"
               + " address that NODE resolves to, port 7800).")
-  private Map<String, String> members;
+  private List<String> members;
 
   @Option(
       names = "--secret-file",

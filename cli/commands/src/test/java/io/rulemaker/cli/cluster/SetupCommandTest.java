@@ -275,6 +275,7 @@ class SetupCommandTest {
 
   @ParameterizedTest
   @CsvSource({
+    "demo s1=127.8.0.1 s2=127.8.0.2 s2=127.8.0.3, is listed twice",
     "demo s1=127.8.0.1, at least two members",
     "demo s2=127.8.0.2 s3=127.8.0.3, 's1'' is not one of the members'",
     "demo s1=203.0.113.1 s2=127.8.0.2, is not an address of this host"

@@ -11,7 +11,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SetupSecretTest {
   private final SetupSecret secret =
       new SetupSecret(
-          "x".repeat(32), "demo", MemberList.parse(Map.of("a", "127.0.0.1", "b", "127.0.0.2"), 1));
+          "x".repeat(32), "demo", MemberList.parse(List.of("a=127.0.0.1", "b=127.0.0.2"), 1));
 
   private X509Certificate newServer() throws GeneralSecurityException {
     return secret.newCertificate().chain().get(0);
