@@ -24,9 +24,9 @@ public final class MemoryLock {
   /** MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: a page that is never used takes no memory. */
   private static final int ALL_PAGES_ON_FIRST_USE = 1 | 2 | 4;
 
-  /** A readable part of a shared library in {@code /proc/self/maps}. */
+  /** A readable part of a shared library or of the class archive in {@code /proc/self/maps}. */
   private static final Pattern LIBRARY =
-      Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) r.*\\.so(\\.\\d+)*");
+      Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) r.*\\.(so(\\.\\d+)*|jsa)");
 
   interface LibC extends Library {
     int mlockall(int flags) throws LastErrorException;
