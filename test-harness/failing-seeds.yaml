@@ -17,6 +17,7 @@
   violation: 'the remedy drill on n3 expected a warning'
   seeds:
     faults: [2194054]
+    faults --no-power-queries --fence-speed slow: [2214532]
 
 - defect: >-
     With two_node and no-quorum-policy=suicide, the brokers return while both members wait for a
