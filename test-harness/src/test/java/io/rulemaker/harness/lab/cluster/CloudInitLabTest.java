@@ -111,21 +111,23 @@ class CloudInitLabTest {
     // A member listens, because it waits for a fifth host.
     String five = SETUP_FOUR + " s5=10.0.0.5";
     FutureTask<String> member = start("vm2", five + " --timeout=25s 2>&1 || :");
-    String error = assertStaysBlank("vm4", five);
+    assertStaysBlank("vm4", five);
 
-    assertTrue(error.contains("s2: 's4' has joined before"), error);
     assertTrue(member.get().contains("'s4' was removed"), member.get());
     assertEquals(0, changes(THREE, SETUP_FOUR));
     assertFalse(hosts.on("vm2", "rulemaker node list").matches("(?s).*s[45].*"));
   }
 
-  private String assertStaysBlank(String host, String setup) throws LabException, IOException {
+  /** The command gives up at once if it hears a running member, and otherwise times out. */
+  private void assertStaysBlank(String host, String setup) throws LabException, IOException {
     JsonNode result =
         new ObjectMapper()
             .readTree(lab.attempt(host, "sh", "-c", setup + " --timeout=15s").output());
-    assertEquals(ExitCodes.TIMEOUT, result.required("exitCode").intValue(), result::toString);
+    int exitCode = result.required("exitCode").intValue();
+    assertTrue(exitCode == ExitCodes.TIMEOUT || exitCode == ExitCodes.EXISTS, result::toString);
+    assertTrue(
+        result.required("error").textValue().contains("cannot enroll it again"), result::toString);
     hosts.on(host, "test ! -e /etc/rulemaker/node.yaml");
-    return result.required("error").textValue();
   }
 
   private void awaitMembers(int count) throws LabException {
