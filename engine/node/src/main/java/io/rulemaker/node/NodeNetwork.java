@@ -7,10 +7,12 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.NearMiss;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.diagnostics.ClusterIncidents;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReport;
 import io.rulemaker.node.diagnostics.HostReports;
@@ -26,8 +28,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
@@ -101,6 +105,28 @@ final class NodeNetwork implements ClusterLink.Listener {
       return false;
     }
     return true;
+  }
+
+  /** Returns the members whose incidents a node may read. An executor has none. */
+  ClusterIncidents.Peers peersOf(String node) {
+    return new ClusterIncidents.Peers() {
+      @Override
+      public int memberCount() {
+        return members.contains(node) ? members.size() : 1;
+      }
+
+      @Override
+      public Set<String> connected() {
+        return connected.stream()
+            .filter(peer -> members.contains(node) && members.contains(peer) && !peer.equals(node))
+            .collect(Collectors.toSet());
+      }
+
+      @Override
+      public CompletableFuture<Reply> ask(String member, Command.GetIncidents request) {
+        return reports.incidentsOf(member, request);
+      }
+    };
   }
 
   void setMembers(Members updated) {

@@ -37,6 +37,7 @@ import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.decision.Decisions;
+import io.rulemaker.node.diagnostics.ClusterIncidents;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReport;
 import io.rulemaker.node.diagnostics.TimelineRecorder;
@@ -232,12 +233,16 @@ public final class NodeService {
             () -> current.writeLimitMs(lossDetection));
     this.sbd = new SbdGuard(current, publisher(SbdReport.ATTRIBUTE), config.runtimePath("sbd"));
 
+    ClusterIncidents incidents =
+        new ClusterIncidents(
+            timeline::query, network.peersOf(config.node()), clocks.monotonic()::nowMs);
+    network.reports.serveIncidents(incidents::answerPeer);
     ClientRequestRouter requests =
         new ClientRequestRouter(
             loop,
             queryTimers,
             store,
-            timeline,
+            incidents,
             network.reports,
             configuredMembers(),
             network::links,

@@ -125,7 +125,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
 
   private static String noIncidents(Incidents reply) {
     return reply.sinceMs() == 0
-        ? "No incidents: this member has not joined the cluster yet."
+        ? "No incidents have been recorded."
         : "No incidents since this member joined at "
             + Instant.ofEpochSecond(reply.sinceMs() / 1000)
             + ". Other members may have earlier ones.";

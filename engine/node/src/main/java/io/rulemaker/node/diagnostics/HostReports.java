@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Command.GetDiagnostics;
+import io.rulemaker.membership.Command.GetIncidents;
 import io.rulemaker.membership.Command.GetWatchdog;
 import io.rulemaker.membership.MemberMessage.ForwardRequest;
 import io.rulemaker.membership.MemberMessage.ForwardResponse;
@@ -22,16 +23,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Serves this host's watchdog state and its diagnostic report, in chunks that fit into messages,
- * and requests those of other hosts. The member state machine is not involved. Thread-safe.
+ * and requests those and the incidents of other hosts. The member state machine is not involved.
+ * Thread-safe.
  */
 public final class HostReports {
   private static final int CHUNK_BYTES = 256 << 10;
@@ -43,6 +47,7 @@ public final class HostReports {
   private static final long FIRST_REQUEST_ID = ForwardIds.LIMIT;
 
   private static final long TIMEOUT_MS = 45_000;
+  private static final long INCIDENTS_TIMEOUT_MS = 3_000;
 
   private final String node;
   private final Predicate<String> isMember;
@@ -55,6 +60,9 @@ public final class HostReports {
       new FixedPool(1, task -> ThreadPriority.computeThread(task, "report"));
   private final AtomicLong lastRequestId = new AtomicLong(FIRST_REQUEST_ID);
   private final Map<Pending, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
+
+  private volatile Function<GetIncidents, Reply> incidents =
+      request -> new Reply.Refused(Kind.NO_LEADER, "the node service is starting");
 
   /** A request to another host. Only that host may answer it. */
   private record Pending(String node, long id) {}
@@ -88,11 +96,27 @@ public final class HostReports {
       reader.execute(() -> callback.accept(answer(request)));
       return;
     }
+    forward(target, request, TIMEOUT_MS, callback);
+  }
+
+  /** Sets what answers the other members' requests for incidents. */
+  public void serveIncidents(Function<GetIncidents, Reply> source) {
+    incidents = source;
+  }
+
+  /** Requests the incidents that another member has recorded. A client waits for the reply. */
+  public CompletableFuture<Reply> incidentsOf(String member, GetIncidents request) {
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    forward(member, request, INCIDENTS_TIMEOUT_MS, reply::complete);
+    return reply;
+  }
+
+  private void forward(String target, Command request, long timeoutMs, Consumer<Reply> callback) {
     long id = lastRequestId.incrementAndGet();
     Pending pending = new Pending(target, id);
     callbacks.put(pending, callback);
     Reply timeout = new Reply.Refused(Kind.NO_LEADER, target + " did not respond");
-    timers.after(TIMEOUT_MS, () -> complete(pending, timeout));
+    timers.after(timeoutMs, () -> complete(pending, timeout));
     link.send(target, new ForwardRequest(id, request));
   }
 
@@ -100,6 +124,7 @@ public final class HostReports {
   public boolean handle(String sender, Message message) {
     if (message instanceof ForwardRequest forwarded
         && (forwarded.command() instanceof GetDiagnostics
+            || forwarded.command() instanceof GetIncidents
             || forwarded.command() instanceof GetWatchdog)) {
       if (isMember.test(sender)) {
         reader.execute(
@@ -124,6 +149,9 @@ public final class HostReports {
   }
 
   private Reply answer(Command request) {
+    if (request instanceof GetIncidents history) {
+      return MemberClient.answer(request, () -> incidents.apply(history));
+    }
     return MemberClient.answer(
         request, () -> request instanceof GetDiagnostics report ? chunk(report) : watchdog.get());
   }

@@ -11,9 +11,9 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.node.diagnostics.ClusterIncidents;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReports;
-import io.rulemaker.node.diagnostics.TimelineRecorder;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
@@ -21,13 +21,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Routes the commands of this node's clients: version queries to the store, incident queries to the
- * timeline, report requests to the respective host, and everything else to the member.
+ * members' records, report requests to the respective host, and everything else to the member.
  *
  * @param configuredMembers the list in node.yaml, which applies until the CIB has its own
  * @param links supplies this node's connections, which the member does not track
@@ -39,7 +40,7 @@ public record ClientRequestRouter(
     MemberClient member,
     TaskTimer timers,
     FileConfigurationStore store,
-    TimelineRecorder timeline,
+    ClusterIncidents incidents,
     HostReports reports,
     Members configuredMembers,
     Supplier<List<PeerLink>> links,
@@ -60,8 +61,7 @@ public record ClientRequestRouter(
     if (command instanceof Command.GetVersions request) {
       timers.after(0, () -> callback.accept(MemberClient.answer(command, () -> history(request))));
     } else if (command instanceof Command.GetIncidents request) {
-      timers.after(
-          0, () -> callback.accept(MemberClient.answer(command, () -> timeline.query(request))));
+      timers.after(0, () -> queryIncidents(request, callback));
     } else if (command instanceof Command.GetDiagnostics request) {
       reports.ask(request.node(), request, callback);
     } else if (command instanceof Command.GetWatchdog request) {
@@ -71,6 +71,16 @@ public record ClientRequestRouter(
     } else {
       sendToMember(command, callback);
     }
+  }
+
+  private void queryIncidents(Command.GetIncidents request, Consumer<Reply> callback) {
+    CompletableFuture<Reply> reply =
+        CompletableFuture.completedFuture(request).thenCompose(incidents::query);
+    // The last reply of a member arrives on a thread of the bus, which must not serve the client.
+    var unused =
+        reply.whenComplete(
+            (result, failure) ->
+                timers.after(0, () -> callback.accept(MemberClient.answer(request, reply::join))));
   }
 
   private void sendToMember(Command command, Consumer<Reply> callback) {
