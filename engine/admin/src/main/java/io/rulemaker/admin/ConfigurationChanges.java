@@ -8,6 +8,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.admin.recipe.RecipeChange;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
@@ -56,13 +57,7 @@ public final class ConfigurationChanges {
 
   /** Adds the configuration of a recipe; parameters without a value get their default. */
   public static Change applyRecipe(Recipe recipe, Map<String, String> given) {
-    Map<String, String> values = recipe.values(given);
-    return Change.edit(
-        (edit, state) -> {
-          new CrmshLoader(edit.result(), false)
-              .load(recipe.configuration(values, Cibs.nodeNames(state.cib())));
-          return "Configured " + values.get(Recipe.NAME);
-        });
+    return new RecipeChange(recipe, recipe.values(given));
   }
 
   /** Deletes objects or nodes, and the constraints that are left without resources. */

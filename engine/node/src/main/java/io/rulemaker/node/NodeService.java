@@ -298,7 +298,7 @@ public final class NodeService {
                     settings,
                     current::console,
                     config.node(),
-                    gate::https,
+                    user -> gate.https(user).onThisMachine(),
                     decisions.requests(),
                     httpsTimers,
                     config.hosts(),

@@ -146,6 +146,32 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   @Test
+  void namesATakenNameAndEverythingThatIsNotInstalled() throws IOException {
+    cluster.onThisMachine = true;
+    String own =
+        Files.writeString(
+                directory.resolve("own.yml"),
+                """
+                title: Ours
+                parameters:
+                  name: {about: id, is: name}
+                  program: {about: executable, is: installed, default: /not/installed}
+                configuration: primitive {name} ocf:nobody:absent params binary={program}
+                """)
+            .toString();
+    assertTrue(refused(78, "recipe", "apply", own, "name=ours", "--yes").contains("--force"));
+    assertEquals(List.of(), cluster.receivedCommands);
+    ok("recipe", "apply", own, "name=ours", "--yes", "--force");
+    assertTrue(errors.contains("not installed on n1"), errors);
+
+    String why = refused(108, "recipe", "apply", own, "name=ours", "--yes");
+
+    for (String problem : List.of("'ours' is already", "'ocf:nobody:absent'", "'/not/installed'")) {
+      assertTrue(why.contains(problem), why);
+    }
+  }
+
+  @Test
   void appliesCustomRecipeFile() throws IOException {
     Path own = directory.resolve("own.yml");
     Files.writeString(

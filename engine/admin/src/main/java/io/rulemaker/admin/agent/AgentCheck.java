@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Checks the agents used by a configuration against the agents installed on this node. Mismatches
@@ -30,8 +31,12 @@ public final class AgentCheck {
   /** Receives the reason why a resource could not be checked. */
   private final Consumer<Problem> unchecked;
 
-  private AgentCheck(InstalledAgents agents, Consumer<Problem> unchecked) {
+  private final Predicate<AgentId> isMissing;
+
+  private AgentCheck(
+      InstalledAgents agents, Predicate<AgentId> isMissing, Consumer<Problem> unchecked) {
     this.agents = agents;
+    this.isMissing = isMissing;
     // All agents together may take twice as long as one.
     this.deadlineNanos = System.nanoTime() + 2 * agents.timeoutMs() * 1_000_000;
     this.unchecked = unchecked;
@@ -47,7 +52,7 @@ public final class AgentCheck {
     List<AgentUse> changed = new ArrayList<>(AgentUse.of(after));
     changed.removeAll(new HashSet<>(before == null ? List.of() : AgentUse.of(before)));
     List<Problem> problems = new ArrayList<>();
-    AgentCheck check = new AgentCheck(agents, problems::add);
+    AgentCheck check = new AgentCheck(agents, agents::lacksAgentOrUnit, problems::add);
     changed.forEach(use -> check.check(use, problems));
     check.reportGaps();
     return problems;
@@ -61,7 +66,7 @@ public final class AgentCheck {
   public static List<Problem> review(Element cib, Consumer<Problem> unchecked) {
     List<Problem> problems = new ArrayList<>();
     try (InstalledAgents agents = InstalledAgents.confined()) {
-      AgentCheck check = new AgentCheck(agents, unchecked);
+      AgentCheck check = new AgentCheck(agents, agents::lacks, unchecked);
       for (Element configuration : cib.children("configuration")) {
         AgentUse.of(configuration).forEach(use -> check.check(use, problems));
       }
@@ -82,7 +87,7 @@ public final class AgentCheck {
     if (use.agent().isRemoteConnection() || !use.agent().isPossible()) {
       return;
     }
-    if (agents.lacks(use.agent())) {
+    if (isMissing.test(use.agent())) {
       unchecked.accept(
           warning(
               "agent '%s' of resource '%s' is not installed on this node"

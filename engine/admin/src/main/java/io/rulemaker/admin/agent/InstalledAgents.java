@@ -183,6 +183,21 @@ public final class InstalledAgents implements AutoCloseable {
         };
   }
 
+  /** Like {@link #lacks}, but also looks for the unit file of a systemd service. */
+  public boolean lacksAgentOrUnit(AgentId agent) {
+    return switch (agent.standard()) {
+      case "systemd" -> !UnitFiles.STANDARD.has(agent.type());
+      case "service" ->
+          !UnitFiles.STANDARD.has(agent.type()) && lacks(new AgentId("lsb", null, agent.type()));
+      default -> lacks(agent);
+    };
+  }
+
+  /** Returns true if a file is known to be missing, which it is not while its mount hangs. */
+  public boolean lacksFile(Path file) {
+    return !hungFiles.contains(file) && Files.notExists(file);
+  }
+
   /** Returns whether the agent's class has metadata that declares parameters. */
   public boolean hasParameterMetadata(AgentId agent) {
     return agent.standard().equals("ocf") || agent.standard().equals("stonith");

@@ -1,10 +1,12 @@
 package io.rulemaker.admin.common;
 
+import com.google.common.collect.ImmutableMap;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.common.IoErrors;
 import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.util.Map;
 
 /** Thrown when an admin operation fails. The message states the problem and how to fix it. */
 public final class AdminException extends RuntimeException {
@@ -72,6 +74,7 @@ public final class AdminException extends RuntimeException {
   }
 
   private final Kind kind;
+  private ImmutableMap<String, String> fields = ImmutableMap.of();
 
   /** Creates an exception; if there are arguments, the message is a format string. */
   public AdminException(Kind kind, String message, Object... arguments) {
@@ -86,6 +89,17 @@ public final class AdminException extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** Returns the problem of each named input that caused this failure; empty if none is known. */
+  public Map<String, String> fields() {
+    return fields;
+  }
+
+  /** Records which inputs caused this failure, so that a form can show each problem in place. */
+  public AdminException causedBy(Map<String, String> problems) {
+    fields = ImmutableMap.copyOf(problems);
+    return this;
   }
 
   /** Creates an exception for a rejection or any other unexpected reply. */

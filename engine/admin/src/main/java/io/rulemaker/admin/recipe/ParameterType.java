@@ -19,6 +19,8 @@ public enum ParameterType {
 
   PATH("/[^\\p{Cntrl}\"\\\\]*", "an absolute path"),
 
+  /** A program or file that must exist on every node, so it is not on shared storage. */
+  INSTALLED("/[^\\p{Cntrl}\"\\\\]*", "an absolute path"),
   AGENT("(systemd|lsb|service|ocf:[\\w.-]+):[\\w.@-]+", "an agent such as systemd:nginx"),
 
   /** A resource ID. */

@@ -91,7 +91,7 @@ public record Recipe(
    * @throws AdminException if the recipe does not exist or is invalid
    */
   public static Recipe read(String name) {
-    boolean file = name.endsWith(".yml") || name.endsWith(".yaml");
+    boolean file = isFile(name);
     if (!file && !NAMES.contains(name)) {
       throw INVALID_ARGUMENT.exception(
           "Unknown recipe '%s': expected one of %s.", name, String.join(", ", NAMES));
@@ -105,6 +105,11 @@ public record Recipe(
     } catch (YamlException e) {
       throw INVALID_ARGUMENT.exception(e);
     }
+  }
+
+  /** Returns whether {@link #read} takes a name for the path of a file. */
+  public static boolean isFile(String name) {
+    return name.endsWith(".yml") || name.endsWith(".yaml");
   }
 
   private Recipe checked(String file) {
@@ -134,22 +139,31 @@ public record Recipe(
       }
     }
     List<String> missing = new ArrayList<>();
+    List<String> invalid = new ArrayList<>();
+    Map<String, String> problems = new LinkedHashMap<>();
     Map<String, String> values = new LinkedHashMap<>();
     for (Map.Entry<String, Parameter> entry : parameters.entrySet()) {
       Parameter parameter = entry.getValue();
       String value = given.getOrDefault(entry.getKey(), parameter.value());
       if (value == null || value.isEmpty() && parameter.required()) {
         missing.add(entry.getKey() + "=… (" + parameter.about() + ")");
+        problems.put(entry.getKey(), "A value is required.");
       } else if (!value.isEmpty() && !parameter.kind().accepts(value)) {
         String shown = parameter.kind() == ParameterType.PASSWORD ? "…" : value;
-        throw INVALID_ARGUMENT.exception(
-            "Invalid %s '%s': expected %s", entry.getKey(), shown, parameter.kind().description());
+        String problem =
+            "Invalid %s '%s': expected %s"
+                .formatted(entry.getKey(), shown, parameter.kind().description());
+        invalid.add(problem);
+        problems.put(entry.getKey(), problem);
       } else {
         values.put(entry.getKey(), value);
       }
     }
     if (!missing.isEmpty()) {
-      throw INVALID_ARGUMENT.exception("Missing parameters: " + String.join(", ", missing));
+      invalid.add("Missing parameters: " + String.join(", ", missing));
+    }
+    if (!invalid.isEmpty()) {
+      throw INVALID_ARGUMENT.exception(String.join("; ", invalid)).causedBy(problems);
     }
     return values;
   }

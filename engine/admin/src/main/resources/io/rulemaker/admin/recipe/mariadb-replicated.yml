@@ -10,7 +10,7 @@ parameters:
   prefix: {about: network prefix length, is: number, default: 24}
   config: {about: server configuration file, is: path, default: /etc/mysql/my.cnf}
   data: {about: data directory, is: path, default: /var/lib/mysql}
-  program: {about: server executable, is: path, default: /usr/sbin/mariadbd}
+  program: {about: server executable, is: installed, default: /usr/sbin/mariadbd}
   name: {about: prefix of the resource ids, is: name, default: database}
 configuration: |
   primitive {name}-server ocf:heartbeat:mysql \

@@ -9,7 +9,7 @@ parameters:
   mount-options: {about: mount options, default: ""}
   config: {about: server configuration file, is: path, default: /etc/mysql/my.cnf}
   options: {about: additional server options, default: ""}
-  program: {about: server executable, is: path, default: /usr/sbin/mariadbd}
+  program: {about: server executable, is: installed, default: /usr/sbin/mariadbd}
   name: {about: group id, is: name, default: database}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \

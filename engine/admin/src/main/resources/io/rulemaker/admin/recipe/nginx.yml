@@ -3,7 +3,7 @@ prepare: nginx, with the same sites on every node, disabled at boot (systemctl d
 parameters:
   ip: {about: address of the site, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
-  config: {about: configuration file of nginx, is: path, default: /etc/nginx/nginx.conf}
+  config: {about: configuration file of nginx, is: installed, default: /etc/nginx/nginx.conf}
   name: {about: group id, is: name, default: web}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \

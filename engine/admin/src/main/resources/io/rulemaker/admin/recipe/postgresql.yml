@@ -7,7 +7,7 @@ parameters:
   prefix: {about: network prefix length, is: number, default: 24}
   data: {about: data directory, is: path, default: /var/lib/postgresql/15/main}
   config: {about: server configuration file, is: path, default: /etc/postgresql/15/main/postgresql.conf}
-  programs: {about: directory of pg_ctl and psql, is: path, default: /usr/lib/postgresql/15/bin}
+  programs: {about: directory of pg_ctl and psql, is: installed, default: /usr/lib/postgresql/15/bin}
   lock: {about: "directory of the lock file, outside the data directory", is: path, default: /var/lib/postgresql/tmp}
   mode: {about: "async or sync: whether a commit waits for the replica", is: name, default: async}
   options: {about: additional server options, default: ""}

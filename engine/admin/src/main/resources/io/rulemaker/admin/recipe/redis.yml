@@ -3,7 +3,7 @@ prepare: Redis on every node, with the same configuration, disabled at boot
 parameters:
   ip: {about: address of the primary, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
-  config: {about: configuration file of Redis, is: path, default: /etc/redis/redis.conf}
+  config: {about: configuration file of Redis, is: installed, default: /etc/redis/redis.conf}
   name: {about: prefix of the resource ids, is: name, default: redis}
 configuration: |
   primitive {name}-server ocf:heartbeat:redis \

@@ -4,7 +4,7 @@ parameters:
   ip: {about: address of the application, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
   version: {about: "name of the Tomcat directories, such as tomcat10", is: name, default: tomcat10}
-  java: {about: Java home directory, is: path, default: /usr/lib/jvm/default-java}
+  java: {about: Java home directory, is: installed, default: /usr/lib/jvm/default-java}
   options: {about: "JVM options, such as -Xmx1g", default: ""}
   status: {about: URL that the monitor requests, default: "http://127.0.0.1:8080/"}
   name: {about: group id, is: name, default: tomcat}

@@ -6,7 +6,7 @@ parameters:
   ip: {about: address of the site, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
   config: {about: configuration file of Apache, is: path, default: /etc/apache2/apache2.conf}
-  program: {about: Apache executable, is: path, default: /usr/sbin/apache2}
+  program: {about: Apache executable, is: installed, default: /usr/sbin/apache2}
   status: {about: URL that the monitor requests, default: http://localhost/server-status}
   name: {about: group id, is: name, default: web}
 configuration: |

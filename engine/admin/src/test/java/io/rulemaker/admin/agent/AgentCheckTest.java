@@ -139,10 +139,16 @@ class AgentCheckTest {
     String valid =
         primitive("p", "ocf:test:x", "ip", "nic", "trace_ra")
             + primitive("l", "lsb:nmb")
-            + primitive("u", "systemd:anything")
             + primitive("r", "ocf:pacemaker:remote", "server")
             + primitive("f", "stonith:fence_x", "ip", "pcmk_host_list");
     assertEquals(List.of(), findingsFor("", valid));
+  }
+
+  @Test
+  void reportsANewResourceWhoseUnitIsMissing() throws Exception {
+    assertEquals(
+        List.of("agent 'systemd:absent' of resource 'u' is not installed on this node"),
+        findingsFor("", primitive("u", "systemd:absent")));
   }
 
   @ParameterizedTest

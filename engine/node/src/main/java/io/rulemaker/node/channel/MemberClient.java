@@ -47,6 +47,32 @@ public interface MemberClient {
     }
   }
 
+  /** Returns a client whose {@link #connection} lets the admin API inspect this host's agents. */
+  default MemberClient onThisMachine() {
+    MemberClient member = this;
+    return new MemberClient() {
+      @Override
+      public void ask(Command command, Consumer<Reply> callback) {
+        member.ask(command, callback);
+      }
+
+      @Override
+      public LiveConnection connection() {
+        return new LiveConnection() {
+          @Override
+          public Reply ask(Command command) {
+            return member.connection().ask(command);
+          }
+
+          @Override
+          public boolean isOnThisMachine() {
+            return true;
+          }
+        };
+      }
+    };
+  }
+
   /** Returns a blocking connection for the admin API. It must not be used on the member thread. */
   default LiveConnection connection() {
     return command -> {

@@ -40,6 +40,9 @@ final class Router extends Handler.Abstract {
   /** The maximum number of concurrent requests per user. Event streams are counted separately. */
   static final int MAX_REQUESTS_PER_USER = 8;
 
+  /** The request attribute, and the member of a problem, that has the problem of each input. */
+  private static final String FIELDS = "fields";
+
   static final String PROBLEM_TYPE = "application/problem+json";
 
   private static final HttpFields SECURITY_HEADERS =
@@ -100,6 +103,7 @@ final class Router extends Handler.Abstract {
     } catch (HttpError e) {
       Response.writeError(request, response, callback, e.status(), e.getMessage());
     } catch (AdminException e) {
+      request.setAttribute(FIELDS, e.fields());
       Response.writeError(request, response, callback, e.kind().httpStatus(), e.getMessage());
     } catch (IOException e) {
       callback.failed(e); // the client has disconnected
@@ -175,7 +179,11 @@ final class Router extends Handler.Abstract {
       headers.put(HttpHeader.RETRY_AFTER, "5");
     }
     String detail = String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE));
-    Content.Sink.write(response, true, problem(status, detail).toString(), callback);
+    ObjectNode problem = problem(status, detail);
+    if (request.getAttribute(FIELDS) instanceof Map<?, ?> fields && !fields.isEmpty()) {
+      problem.set(FIELDS, Exchange.JSON.valueToTree(fields));
+    }
+    Content.Sink.write(response, true, problem.toString(), callback);
     return true;
   }
 
