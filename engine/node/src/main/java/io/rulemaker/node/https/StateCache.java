@@ -29,11 +29,12 @@ import java.util.function.Function;
 
 /**
  * Caches the cluster state for polling clients. Regardless of the number of clients, the member is
- * queried at most once per second, and only one thread at a time processes the reply. All methods
- * throw {@link HttpError} 503 if the state is unavailable.
+ * queried at most once per second, or four times while a console is open, and only one thread at a
+ * time processes the reply. All methods throw {@link HttpError} 503 if the state is unavailable.
  */
 final class StateCache {
   private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MIN_TTL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long TIMEOUT_MS = 5_000;
 
   private final MemberClient member;
@@ -46,6 +47,9 @@ final class StateCache {
    * briefly.
    */
   private WeakReference<Entry> latest = new WeakReference<>(null);
+
+  /** How long {@link #recentJson} reuses the state. It is longer if the state is slow to format. */
+  private volatile long recentTtlNanos = MIN_TTL_NANOS;
 
   StateCache(MemberClient member, Analyzer analyzer) {
     this.member = member;
@@ -85,7 +89,16 @@ final class StateCache {
     return read(Entry::json);
   }
 
+  /** Like {@link #json}, for a stream that must show a failover within a second. */
+  String recentJson() {
+    return read(Entry::json, recentTtlNanos);
+  }
+
   private <T> T read(Function<Entry, T> getter) {
+    return read(getter, TTL_NANOS);
+  }
+
+  private <T> T read(Function<Entry, T> getter, long ttlNanos) {
     try {
       if (!lock.tryLock(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
         throw new HttpError(SERVICE_UNAVAILABLE_503, "The node is overloaded; try again later.");
@@ -96,7 +109,7 @@ final class StateCache {
     }
     try {
       Entry entry = latest.get();
-      if (entry == null || System.nanoTime() - entry.createdNanos > TTL_NANOS) {
+      if (entry == null || System.nanoTime() - entry.createdNanos > ttlNanos) {
         entry = new Entry(member.await(new Command.Query(), TIMEOUT_MS));
         latest = new WeakReference<>(entry);
       }
@@ -149,7 +162,11 @@ final class StateCache {
 
     String json() {
       if (json == null) {
+        long beginNanos = System.nanoTime();
         json = view().document().set("hosts", hosts()).toString();
+        // Open consoles may use about a third of a core.
+        long pauseNanos = 3 * (System.nanoTime() - beginNanos);
+        recentTtlNanos = Math.max(MIN_TTL_NANOS, Math.min(TTL_NANOS, pauseNanos));
       }
       return json;
     }

@@ -17,7 +17,9 @@ import org.eclipse.jetty.io.Content;
 record StatusStream(Function<User, StateCache> states, Predicate<Exchange> isAuthenticated)
     implements Router.Endpoint {
   private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final long POLL_INTERVAL_MS = 500;
+  private static final long POLL_INTERVAL_MS = 125;
+  private static final long ALIVE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final Event ALIVE = new Event("alive", "");
 
   @Override
   public void handle(Exchange exchange) throws IOException {
@@ -28,17 +30,22 @@ record StatusStream(Function<User, StateCache> states, Predicate<Exchange> isAut
     User user = exchange.user();
     String identity =
         "{\"name\":\"%s\",\"role\":\"%s\"}".formatted(user.name(), user.role().text());
-    write(exchange, "retry: 1000\n\n" + event("user", identity));
+    write(exchange, "retry: 1000\n\n" + new Event("user", identity).text());
     long startNanos = System.nanoTime();
-    String previous = "";
+    long sentNanos = startNanos;
+    Event previous = ALIVE;
     try {
       while (System.nanoTime() - startNanos < MAX_DURATION_NANOS) {
         if (!isAuthenticated.test(exchange)) {
-          write(exchange, event("loggedOut", ""));
+          write(exchange, new Event("loggedOut", "").text());
           return;
         }
-        String event = currentEvent(user);
-        write(exchange, event.equals(previous) ? event("alive", "") : event);
+        Event event = currentEvent(user);
+        boolean changed = !event.equals(previous);
+        if (changed || System.nanoTime() - sentNanos >= ALIVE_INTERVAL_NANOS) {
+          write(exchange, (changed ? event : ALIVE).text());
+          sentNanos = System.nanoTime();
+        }
         previous = event;
         Thread.sleep(POLL_INTERVAL_MS);
       }
@@ -47,16 +54,18 @@ record StatusStream(Function<User, StateCache> states, Predicate<Exchange> isAut
     }
   }
 
-  private String currentEvent(User user) {
+  private Event currentEvent(User user) {
     try {
-      return event("status", states.apply(user).json());
+      return new Event("status", states.apply(user).recentJson());
     } catch (HttpError e) {
-      return event("unavailable", e.getMessage());
+      return new Event("unavailable", e.getMessage());
     }
   }
 
-  private static String event(String name, String data) {
-    return "event: " + name + "\ndata: " + data + "\n\n";
+  private record Event(String name, String data) {
+    String text() {
+      return "event: " + name + "\ndata: " + data + "\n\n";
+    }
   }
 
   private static void write(Exchange exchange, String text) throws IOException {
