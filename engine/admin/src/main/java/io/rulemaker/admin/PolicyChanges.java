@@ -124,8 +124,8 @@ public final class PolicyChanges {
         "Enabled " + file + "; if it fails again, 'rulemaker status' reports it as disabled");
   }
 
-  private record Warnings(Element cib, List<PolicySource> policies)
-      implements Analysis<List<String>> {
+  /** Checks policies against the names and facts of a cluster. */
+  record Warnings(Element cib, List<PolicySource> policies) implements Analysis<List<String>> {
     @Override
     public List<String> run() {
       PolicySet loaded = EffectivePolicies.requireAnnotations(EffectivePolicies.of(policies));

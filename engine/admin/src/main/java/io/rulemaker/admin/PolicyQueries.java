@@ -102,6 +102,14 @@ public final class PolicyQueries {
     }
   }
 
+  /** Returns what loading the candidates would warn about, such as an unknown resource name. */
+  public List<String> warnings(List<PolicySource> candidates) {
+    caller.requireOperator();
+    return analyzer.run(new PolicyChanges.Warnings(connection.state().cib(), candidates)).stream()
+        .map(text -> "warning: " + text)
+        .toList();
+  }
+
   /** Returns a warning for each failure that the cluster would not survive with the candidates. */
   public List<String> survivalWarnings(List<PolicySource> candidates) {
     caller.requireOperator();

@@ -8,8 +8,7 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
-import io.rulemaker.admin.analysis.ResilienceAnalysis;
-import io.rulemaker.admin.analysis.Survival;
+import io.rulemaker.admin.analysis.CurrentResilience;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
@@ -20,7 +19,7 @@ import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.survive.Suggestion;
 import io.rulemaker.analysis.verify.Relation;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.Factor;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
@@ -32,6 +31,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +62,16 @@ public final class SchedulerQueries {
    * related resources.
    *
    * @param suggestion commands that let a stopped resource run; see {@link Suggestion}
+   * @param followed the placement of each resource that this one follows, and whose scores its
+   *     decision therefore cites
    */
   public record Explanation(
       @JsonUnwrapped ResourceExplanation placement,
       Map<String, List<String>> obstacles,
       List<Relation> relations,
       List<String> suggestion,
-      PlacementOptions options) {}
+      PlacementOptions options,
+      List<ResourceExplanation> followed) {}
 
   /** A custom policy. Its text is null for viewers, because rules may contain parameter values. */
   public record Policy(String name, String text, List<Rule> rules) {}
@@ -108,29 +111,33 @@ public final class SchedulerQueries {
         obstacles,
         Relation.of(cluster, resource),
         Suggestion.find(cluster, resource, null).lines(),
-        PlacementOptions.of(cib, explainer, resource, placement));
+        PlacementOptions.of(cib, explainer, resource, placement),
+        followed(explainer, resource, placement));
   }
 
-  /**
-   * Returns the latest analysis of which failures the cluster would survive. If there is none yet,
-   * computes one, because the leader's own analysis gets no CPU time on a busy host.
-   */
-  public ResilienceSummary resilience() {
+  private static List<ResourceExplanation> followed(
+      Explainer explainer, Resource resource, ResourceExplanation placement) {
+    return placement.cause().target().stream()
+        .filter(factor -> factor.impact() == Factor.Impact.RANKS)
+        .map(factor -> explainer.find(factor.resource()))
+        .filter(other -> other != null && other != resource)
+        .filter(other -> Collections.disjoint(other.primitives(), resource.primitives()))
+        .distinct()
+        .map(explainer::resource)
+        .toList();
+  }
+
+  /** Returns the failure analysis of the current state, without running it. */
+  public CurrentResilience resilience() {
     Reply.State state = connection.state();
     if (state.findings().withheld()) {
       throw new AdminException(
           DENIED, "The failure analysis requires read access to the whole CIB.");
     }
-    ResilienceSummary summary = Survival.summary(state);
-    if (summary != null) {
-      return summary;
-    }
-    if (state.leader() == null) {
+    if (state.leader() == null && state.findings().survival() == null) {
       throw new AdminException(TRY_AGAIN, "The failure analysis requires a leader.");
     }
-    Element cib = state.cib().copy().set("execution-date", Long.toString(Cibs.nowSeconds()));
-    return analyzer.run(
-        new ResilienceAnalysis(cib, state.policies(), Survival.runtimeFacts(state)));
+    return new CurrentResilience(state, analyzer);
   }
 
   /** Returns each active custom policy with the current conclusions of its rules. */

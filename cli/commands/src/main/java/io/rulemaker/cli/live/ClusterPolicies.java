@@ -53,6 +53,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       @Mixin PolicyFiles files) {
     List<PolicySource> candidates = files.read();
     PolicyComparison comparison = session.admin().policies().compare(candidates, inputs);
+    session.admin().policies().warnings(candidates).forEach(session.output.console::warn);
     session.admin().policies().survivalWarnings(candidates).forEach(session.output.console::error);
     session.output.show(comparison, comparison.lines());
   }

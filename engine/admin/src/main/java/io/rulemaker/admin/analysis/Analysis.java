@@ -1,6 +1,7 @@
 package io.rulemaker.admin.analysis;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.analysis.survive.Progress;
 
 /**
  * A computation that runs the scheduler or custom policies, and may therefore use unbounded time or
@@ -18,4 +19,9 @@ public interface Analysis<R> {
    * @throws AdminException if the input is invalid
    */
   R run();
+
+  /** Like {@link #run}. An analysis that takes long overrides this to report its progress. */
+  default R runReporting(Progress progress) {
+    return run();
+  }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.analysis;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.analysis.survive.Progress;
 
 /**
  * Runs analyses. The node service uses a worker process, so that an analysis cannot crash or block
@@ -17,4 +18,9 @@ public interface Analyzer {
    * @throws AdminException if the analysis fails or exceeds a limit
    */
   <R> R run(Analysis<R> analysis);
+
+  /** Like {@link #run}, and passes on the progress of the analysis if this analyzer receives it. */
+  default <R> R runReporting(Analysis<R> analysis, Progress progress) {
+    return run(analysis);
+  }
 }

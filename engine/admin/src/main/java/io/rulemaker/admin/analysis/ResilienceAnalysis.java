@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATIO
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.analysis.survive.Progress;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -18,10 +19,15 @@ public record ResilienceAnalysis(Element cib, List<PolicySource> policies, Runti
 
   @Override
   public ResilienceSummary run() {
+    return runReporting(Progress.NONE);
+  }
+
+  @Override
+  public ResilienceSummary runReporting(Progress progress) {
     try {
       return new FailureReport(
               Cibs.upgraded(cib), Cibs.decisionTime(cib, 0), EffectivePolicies.of(policies), facts)
-          .summary();
+          .summary(progress);
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }

@@ -15,9 +15,13 @@ public final class Survival {
 
   /** Returns the predicted impact of each failure, or null if it is unknown. */
   public static ResilienceSummary summary(Reply.State state) {
-    if (!(state.findings().survival() instanceof ResilienceSummary summary)) {
-      return null;
-    }
+    return state.findings().survival() instanceof ResilienceSummary summary
+        ? asOf(summary, state)
+        : null;
+  }
+
+  /** Returns a summary with its verdict adjusted to the votes and disks of a state. */
+  public static ResilienceSummary asOf(ResilienceSummary summary, Reply.State state) {
     // The analysis assumes that the witness votes.
     int members = Members.of(state.cib()).map(all -> all.names().size()).orElse(2);
     boolean witnessVotes = !lacksWitnessVote(state);

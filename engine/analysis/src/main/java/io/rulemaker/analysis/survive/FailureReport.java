@@ -368,7 +368,12 @@ public final class FailureReport {
    * because a disk fails or recovers without a new analysis.
    */
   public ResilienceSummary summary() {
-    List<FailureForecast> forecasts = singles();
+    return summary(Progress.NONE);
+  }
+
+  /** Like {@link #summary()}, and reports its progress. */
+  public ResilienceSummary summary(Progress progress) {
+    List<FailureForecast> forecasts = singles(Search.FAST, progress);
     return new ResilienceSummary(
         version,
         basis,

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
@@ -58,7 +59,14 @@ record HttpsApi(
     router.get(
         V1 + "/events", VIEWER, new StatusStream(this::visibleState, router::isStillAuthenticated));
     query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
-    query(router, V1 + "/resilience", VIEWER, http -> scheduler(http).resilience());
+    Forecasts forecasts = new Forecasts();
+    query(
+        router, V1 + "/resilience", VIEWER, http -> forecasts.await(scheduler(http).resilience()));
+    query(
+        router,
+        V1 + "/resilience/progress",
+        VIEWER,
+        http -> forecasts.poll(scheduler(http).resilience()));
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(
@@ -130,7 +138,9 @@ record HttpsApi(
 
   private void comparePolicies(Exchange http) throws IOException {
     List<PolicySource> candidates = http.readJson(ChangeRoutes.Policies.class).sources();
-    http.sendJson(admin(http.user()).policies().compare(candidates, null));
+    PolicyQueries policies = admin(http.user()).policies();
+    ObjectNode comparison = Exchange.JSON.valueToTree(policies.compare(candidates, null));
+    http.sendJson(comparison.putPOJO("warnings", policies.warnings(candidates)));
   }
 
   private SchedulerQueries.Explanation explain(Exchange http) {

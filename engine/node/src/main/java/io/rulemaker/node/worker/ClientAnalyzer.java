@@ -3,6 +3,7 @@ package io.rulemaker.node.worker;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.ResilienceAnalysis;
+import io.rulemaker.analysis.survive.Progress;
 import io.rulemaker.controller.port.TaskTimer;
 
 /**
@@ -26,7 +27,13 @@ public final class ClientAnalyzer implements Analyzer, AutoCloseable {
 
   @Override
   public <R> R run(Analysis<R> analysis) {
-    return (analysis instanceof ResilienceAnalysis ? failures : requests).run(analysis);
+    return runReporting(analysis, Progress.NONE);
+  }
+
+  @Override
+  public <R> R runReporting(Analysis<R> analysis, Progress progress) {
+    return (analysis instanceof ResilienceAnalysis ? failures : requests)
+        .runReporting(analysis, progress);
   }
 
   @Override

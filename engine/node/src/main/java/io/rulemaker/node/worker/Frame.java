@@ -50,8 +50,13 @@ final class Frame {
      * The response if an {@link #ANALYSIS} or {@link #COMPILE} request fails. The value is a {@link
      * Failure}.
      */
-    FAILURE
+    FAILURE,
+    /** From the worker, during an analysis: an {@link Advance}. */
+    PROGRESS
   }
+
+  /** How many steps of an analysis are complete. */
+  record Advance(int done, int total) {}
 
   /** The serialized form of an {@link AdminException}. */
   record Failure(AdminException.Kind kind, String message) {}
@@ -85,10 +90,12 @@ final class Frame {
   }
 
   void write(DataOutputStream out) throws IOException {
-    out.writeByte(kind.ordinal());
-    out.writeInt(json.length);
-    out.write(json);
-    out.flush();
+    synchronized (out) { // The threads of an analysis share the stream.
+      out.writeByte(kind.ordinal());
+      out.writeInt(json.length);
+      out.write(json);
+      out.flush();
+    }
   }
 
   Kind kind() {

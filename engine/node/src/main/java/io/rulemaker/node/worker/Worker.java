@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.analysis.survive.Progress;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.TaskTimer;
@@ -62,14 +63,23 @@ public final class Worker implements Analyzer, AutoCloseable {
     return runStateful(process -> analysis);
   }
 
+  @Override
+  public <R> R runReporting(Analysis<R> analysis, Progress progress) {
+    return await(enqueue(process -> analysis, progress));
+  }
+
   /**
    * Runs an analysis that depends on state that earlier analyses left in the process.
    *
    * @param analysis creates the analysis, given a number that identifies the process
    */
   public <R> R runStateful(LongFunction<Analysis<R>> analysis) {
+    return await(enqueue(analysis, Progress.NONE));
+  }
+
+  private static <R> R await(CompletableFuture<R> result) {
     try {
-      return enqueue(analysis).get();
+      return result.get();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof AdminException failure
           ? failure
@@ -82,16 +92,16 @@ public final class Worker implements Analyzer, AutoCloseable {
 
   /** Queues an analysis. The future's callbacks must not block. */
   public <R> CompletableFuture<R> submit(Analysis<R> analysis) {
-    return enqueue(process -> analysis);
+    return enqueue(process -> analysis, Progress.NONE);
   }
 
-  private <R> CompletableFuture<R> enqueue(LongFunction<Analysis<R>> analysis) {
+  private <R> CompletableFuture<R> enqueue(LongFunction<Analysis<R>> analysis, Progress progress) {
     long queuedNanos = System.nanoTime();
     CompletableFuture<R> result = new CompletableFuture<>();
     Runnable task =
         () -> {
           try {
-            result.complete(execute(analysis, queuedNanos));
+            result.complete(execute(analysis, progress, queuedNanos));
           } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
           }
@@ -104,7 +114,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     return result;
   }
 
-  private <R> R execute(LongFunction<Analysis<R>> analysis, long queuedNanos) {
+  private <R> R execute(LongFunction<Analysis<R>> analysis, Progress progress, long queuedNanos) {
     // Time spent waiting for a process to start does not count toward the queue timeout.
     long waitedNanos = Math.min(System.nanoTime() - queuedNanos, System.nanoTime() - readyNanos);
     if ((kind == WorkerKind.REQUESTS || kind == WorkerKind.FAILURES)
@@ -113,7 +123,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     }
     WorkerProcess running = isRunning() ? process : start();
     try {
-      return running.run(analysis.apply(processes));
+      return running.run(analysis.apply(processes), progress);
     } finally {
       long number = ++analyses;
       if (kind != WorkerKind.DECISIONS && !closed) {

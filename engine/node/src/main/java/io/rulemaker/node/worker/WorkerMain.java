@@ -13,6 +13,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -56,10 +57,10 @@ public final class WorkerMain {
     }
   }
 
-  private static Frame run(Analysis<?> analysis) throws IOException {
+  private Frame run(Analysis<?> analysis) throws IOException {
     Failure failure;
     try {
-      return Frame.of(Kind.RESULT, analysis.run());
+      return Frame.of(Kind.RESULT, analysis.runReporting(this::report));
     } catch (AdminException e) {
       failure = new Failure(e.kind(), e.getMessage());
     } catch (PolicyFailure e) {
@@ -69,6 +70,17 @@ public final class WorkerMain {
       failure = new Failure(AdminException.Kind.INTERNAL, "internal error: " + e);
     }
     return Frame.of(Kind.FAILURE, failure);
+  }
+
+  /** Reports each full percent of an analysis. */
+  private void report(int done, int total) {
+    try {
+      if (100L * done / total != 100L * (done - 1) / total) {
+        Frame.of(Kind.PROGRESS, new Frame.Advance(done, total)).write(out);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Gets compiled policies from the service, because compiling needs a process of its own. */

@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.agents.process.Deadline;
+import io.rulemaker.analysis.survive.Progress;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.process.ConfinedProcess;
 import io.rulemaker.controller.port.TaskTimer;
@@ -85,13 +86,13 @@ final class WorkerProcess {
    *
    * @throws AdminException if there is no result
    */
-  <R> R run(Analysis<R> analysis) {
+  <R> R run(Analysis<R> analysis, Progress progress) {
     return exchange(
         limits.timeoutMs(),
         deadline -> {
           Frame.of(Kind.ANALYSIS_TYPE, analysis.getClass().getName()).write(out);
           Frame.of(Kind.ANALYSIS, analysis).write(out);
-          Frame reply = awaitReply(deadline);
+          Frame reply = awaitReply(deadline, progress);
           if (reply.kind() == Kind.RESULT) {
             return reply.resultOf(analysis);
           }
@@ -100,9 +101,14 @@ final class WorkerProcess {
         });
   }
 
-  private Frame awaitReply(Deadline deadline) throws IOException {
+  private Frame awaitReply(Deadline deadline, Progress progress) throws IOException {
     while (true) {
       Frame frame = Frame.read(in, kind.maxResultBytes());
+      if (frame.kind() == Kind.PROGRESS) {
+        Frame.Advance advance = frame.value(Frame.Advance.class);
+        progress.advanced(advance.done(), advance.total());
+        continue;
+      }
       if (frame.kind() != Kind.COMPILE) {
         return frame;
       }
