@@ -118,12 +118,17 @@ public final class Main {
     }
     boolean onFile = args.length > 1 && args[0].equals("-f");
     String[] words = onFile ? Arrays.copyOfRange(args, 2, args.length) : args;
-    if (words.length > 0 && words[0].equals("help")) {
-      words = Stream.concat(Stream.of(words).skip(1), Stream.of("--help")).toArray(String[]::new);
-    }
+    words = withHelpAsOption(words);
     LiveConnector source = onFile ? LiveConnector.onFile(Path.of(args[1])) : live;
     CommandLine commandLine = commandLine(words, console, source, extraCommands);
     return commandLine.execute(CommandRegistry.withDefaultSubcommand(commandLine, words));
+  }
+
+  /** Rewrites {@code help COMMAND} as {@code COMMAND --help}. */
+  static String[] withHelpAsOption(String[] words) {
+    return words.length > 0 && words[0].equals("help")
+        ? Stream.concat(Stream.of(words).skip(1), Stream.of("--help")).toArray(String[]::new)
+        : words;
   }
 
   /** Returns the model of all commands, from which the man pages are generated. */

@@ -31,7 +31,7 @@ public final class ServiceCommands implements HostedCommands {
   static final Map<String, List<String>> SUBCOMMANDS = readSubcommands();
 
   /** The options that select another member, or that run until the user interrupts them. */
-  private static final Set<String> LOCAL_OPTIONS =
+  static final Set<String> LOCAL_OPTIONS =
       Set.of("--server", "--trust", "--user", "--token-file", "--watch");
 
   @Override
@@ -63,6 +63,11 @@ public final class ServiceCommands implements HostedCommands {
     }
     call.sendOutput();
     return exitCode;
+  }
+
+  @Override
+  public Outcome parse(String line, LiveConnection member, Caller caller, Analyzer analyzer) {
+    return new TypedCommand(member, caller, analyzer).parse(line);
   }
 
   private static Map<String, List<String>> readSubcommands() {

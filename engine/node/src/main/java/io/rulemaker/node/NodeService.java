@@ -303,7 +303,8 @@ public final class NodeService {
                     httpsTimers,
                     config.hosts(),
                     network.link::queues,
-                    integrations.inbox()));
+                    integrations.inbox(),
+                    commands));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog =
         new NodeWatchdog(

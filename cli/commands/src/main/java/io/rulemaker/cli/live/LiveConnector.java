@@ -2,6 +2,8 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.connection.LiveConnection;
 import java.nio.file.Path;
 
@@ -30,6 +32,11 @@ public interface LiveConnector {
         return file;
       }
     };
+  }
+
+  /** Lets the connector take over a change. If it returns true, the command does not apply it. */
+  default boolean takeOver(Change change, ChangeOptions options) {
+    return false;
   }
 
   /** Returns the admin API on a connection, for the user who runs the command. */

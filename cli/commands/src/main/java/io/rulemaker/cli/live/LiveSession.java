@@ -58,7 +58,9 @@ public class LiveSession {
 
   /** Applies a change and prints its result. */
   public void apply(Change change, ChangeOptions options) {
-    output.show(execute(change, options));
+    if (!connector.takeOver(change, options)) {
+      output.show(execute(change, options));
+    }
   }
 
   /**
@@ -85,6 +87,9 @@ public class LiveSession {
 
   /** Shows what a change would do, and applies it if the user confirms that effect. */
   void applyAfterConfirmation(Change change, ChangeOptions options, String question) {
+    if (connector.takeOver(change, options)) {
+      return;
+    }
     if (!output.isText()) {
       throw UNCONFIRMED.exception("Cannot prompt with this output format. Use --yes or --dry-run.");
     }

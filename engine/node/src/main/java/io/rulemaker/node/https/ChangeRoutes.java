@@ -22,6 +22,7 @@ import io.rulemaker.admin.change.PreviewOutdatedException;
 import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.node.tools.CommandParser;
 import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.lang.annotation.Retention;
@@ -29,6 +30,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -96,6 +98,40 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
   record RecipeValues(
       @Required String recipe,
       @JsonSetter(nulls = Nulls.FAIL, contentNulls = Nulls.FAIL) Map<String, String> values) {}
+
+  record Line(@Required String line) {}
+
+  /** Adds the route that takes a command in the syntax of the shell. */
+  void addCommandLine(BiFunction<String, User, CommandParser.Outcome> parser) {
+    Router.Endpoint endpoint =
+        http -> {
+          CommandParser.Outcome outcome = parser.apply(http.readJson(Line.class).line, http.user());
+          if (outcome instanceof CommandParser.Requested requested) {
+            applyTyped(http, requested.change(), requested.options());
+          } else {
+            http.sendJson(outcome);
+          }
+        };
+    router.post(HttpsApi.V1 + "/command", OPERATOR, endpoint, "dryRun");
+  }
+
+  private void applyTyped(Exchange http, Change change, ChangeOptions typed) throws IOException {
+    ChangeOptions options =
+        new ChangeOptions(
+            typed.dryRun() || http.flag("dryRun"),
+            typed.force(),
+            typed.await(),
+            Math.min(typed.timeoutSeconds(), TIMEOUT_SECONDS),
+            typed.undoAfterMs());
+    if (typed.dryRun()) {
+      // Without an ID, a client does not offer to apply what was typed with --dry-run.
+      ObjectNode result =
+          Exchange.JSON.valueToTree(admins.apply(http.user()).apply(change, options));
+      http.sendJson(result.putNull("previewId"));
+    } else {
+      apply(http, change, options);
+    }
+  }
 
   void addAll() {
     resources();

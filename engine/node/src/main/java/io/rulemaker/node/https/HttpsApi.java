@@ -26,6 +26,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.integration.MessageInbox;
+import io.rulemaker.node.tools.CommandParser;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
@@ -43,7 +44,8 @@ record HttpsApi(
     StateCache cache,
     LongSupplier certificateExpiresAtMs,
     Supplier<List<QueueStatistics>> queues,
-    MessageInbox inbox) {
+    MessageInbox inbox,
+    CommandParser commands) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -84,7 +86,10 @@ record HttpsApi(
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);
     query(router, V1 + "/policies", VIEWER, http -> scheduler(http).conclusions());
     router.post(V1 + "/policies/compare", OPERATOR, this::comparePolicies);
-    new ChangeRoutes(router, this::admin).addAll();
+    ChangeRoutes changes = new ChangeRoutes(router, this::admin);
+    changes.addAll();
+    changes.addCommandLine(
+        (line, user) -> commands.parse(line, connection(user), user.caller(), analyzer));
   }
 
   /** Adds a GET route that responds with the result of a query as JSON. */

@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.integration.MessageInbox;
+import io.rulemaker.node.tools.CommandParser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,6 +54,7 @@ public final class HttpsService implements AutoCloseable {
   private final Set<InetAddress> members;
   private final Supplier<List<QueueStatistics>> queues;
   private final MessageInbox inbox;
+  private final CommandParser commands;
 
   private volatile Server server;
   private TaskTimer.Timer next;
@@ -78,7 +80,8 @@ public final class HttpsService implements AutoCloseable {
       TaskTimer timers,
       Set<InetAddress> members,
       Supplier<List<QueueStatistics>> queues,
-      MessageInbox inbox) {
+      MessageInbox inbox,
+      CommandParser commands) {
     this.settings = settings;
     this.console = console;
     this.node = node;
@@ -88,6 +91,7 @@ public final class HttpsService implements AutoCloseable {
     this.members = members;
     this.queues = queues;
     this.inbox = inbox;
+    this.commands = commands;
   }
 
   /** Returns whether the server accepts connections. Does not wait for a start in progress. */
@@ -157,7 +161,8 @@ public final class HttpsService implements AutoCloseable {
     Router router = new Router(new Authentication(console, sessions, logins));
     sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
-    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues, inbox).addRoutes(router);
+    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs, queues, inbox, commands)
+        .addRoutes(router);
 
     ConnectionDeadlines deadlines = new ConnectionDeadlines(router, members, timeouts);
     jetty.setHandler(deadlines);

@@ -10,8 +10,7 @@ import java.util.List;
  * The commands of the {@code rulemaker} program that the node service runs for a caller, like a
  * tool. The program that starts the service supplies them, so the service does not depend on it.
  */
-@FunctionalInterface
-public interface HostedCommands {
+public interface HostedCommands extends CommandParser {
   /** The name that the client sends in place of a tool's. */
   String PROGRAM = "rulemaker";
 

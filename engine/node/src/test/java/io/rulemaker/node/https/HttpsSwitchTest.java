@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.integration.ConsoleSettings;
@@ -47,7 +48,8 @@ class HttpsSwitchTest {
                     timer,
                     Set.of(),
                     List::of,
-                    new MessageInbox(host -> List.of(), (integration, result) -> {})))) {
+                    new MessageInbox(host -> List.of(), (integration, result) -> {}),
+                    (line, member, caller, analyzer) -> fail("no command is sent")))) {
       https.reconcile();
       Files.delete(obstacle);
       Files.createDirectory(obstacle);

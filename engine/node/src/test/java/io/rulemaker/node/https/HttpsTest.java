@@ -4,9 +4,11 @@ import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.QueueStatistics;
 import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
 import io.rulemaker.node.integration.MessageInbox;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.tools.CommandParser;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
@@ -108,13 +110,20 @@ abstract class HttpsTest {
             },
             Set.of(),
             () -> List.of(new QueueStatistics("control", 2, 40, 1_500_000_000, 1)),
-            new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)));
+            new MessageInbox(host -> List.of(), (integration, result) -> received.add(result)),
+            commands());
     // With a stopped clock, failed logins do not expire while a slow test counts them.
     service.start(timeouts, new LoginRateLimiter(() -> 0));
   }
 
+  /** The parser of the command line is in a later module, whose tests override this. */
+  CommandParser commands() {
+    return (line, member, caller, analyzer) -> new CommandParser.Printed(line, 0);
+  }
+
   MemberAccess members() {
-    return user -> (command, answer) -> answer.accept(cluster.ask(command));
+    MemberClient member = (command, answer) -> answer.accept(cluster.ask(command));
+    return user -> cluster.onThisMachine ? member.onThisMachine() : member;
   }
 
   @AfterEach

@@ -153,7 +153,7 @@ class OpenApiTest extends HttpsTest {
   @Test
   void openApiDocumentMatchesServedRoutes() {
     Router router = new Router(null);
-    new HttpsApi("n1", null, null, null, null, null, null).addRoutes(router);
+    new HttpsApi("n1", null, null, null, null, null, null, null).addRoutes(router);
     new Sessions(null).addRoutes(router);
     Set<String> served = new TreeSet<>();
     for (Router.Route route : router.routes()) {
