@@ -33,7 +33,8 @@ class ConsolePictures {
       capture(browser, "healthy", "", ".node", 400);
       capture(browser, "why", "resource/web", ".why", 720);
       capture(browser, "node", "node/n2", "dialog dl", 560);
-      capture(browser, "action", "do/node/standby/n2", ".steps", 560);
+      browser.click("dialog .command", "Standby");
+      capture(browser, "action", "node/n2", ".steps", 560);
 
       demo.type("fail n2\n");
       demo.await("start web on n3");

@@ -3,14 +3,7 @@ package io.rulemaker.node.https;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +28,7 @@ public final class Browser implements AutoCloseable {
 
   private final Map<Integer, CompletableFuture<JsonNode>> responses = new ConcurrentHashMap<>();
   private final Process process;
-  private final WebSocket socket;
+  private String session;
   private int lastRequestId;
 
   /** Returns whether Chromium is installed. */
@@ -46,54 +39,40 @@ public final class Browser implements AutoCloseable {
 
   /** Starts Chromium with a dedicated profile directory. */
   public Browser(Path profile) throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "chromium",
-                "--headless=new",
-                "--disable-gpu",
-                "--hide-scrollbars",
-                "--ignore-certificate-errors",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile,
-                "about:blank"));
+    this(profile, List.of());
+  }
+
+  /** Starts Chromium through a command such as {@code ip netns exec NAME}. */
+  public Browser(Path profile, List<String> wrapper) throws Exception {
+    List<String> command = new ArrayList<>(wrapper);
+    // Chromium reads requests from descriptor 3, and writes to descriptor 4.
+    command.addAll(List.of("sh", "-c", "exec \"$@\" 3<&0 4>&1 < /dev/null > /dev/null", "sh"));
+    command.addAll(
+        List.of(
+            "chromium",
+            "--headless=new",
+            "--disable-gpu",
+            "--disable-background-networking",
+            "--no-proxy-server",
+            "--hide-scrollbars",
+            "--ignore-certificate-errors",
+            "--remote-debugging-pipe",
+            "--user-data-dir=" + profile));
     if (System.getProperty("user.name").equals("root")) {
-      command.add(1, "--no-sandbox"); // Chromium's sandbox does not work as root.
+      command.add("--no-sandbox"); // Chromium's sandbox does not work as root.
     }
-    process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-    socket =
-        HttpClient.newHttpClient()
-            .newWebSocketBuilder()
-            .buildAsync(page(), new Listener())
-            .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    Thread reader = new Thread(this::readMessages, "chromium-output");
+    reader.setDaemon(true);
+    reader.start();
+    JsonNode page = call("Target.createTarget", Map.of("url", "about:blank")).get("targetId");
+    session =
+        call("Target.attachToTarget", Map.of("targetId", page, "flatten", true))
+            .get("sessionId")
+            .asText();
     for (String domain : List.of("Page", "Runtime", "Network", "Log")) {
       call(domain + ".enable", Map.of());
     }
-  }
-
-  /**
-   * Returns the debugger URL of the first page, using the address that Chromium prints when it is
-   * ready.
-   */
-  private URI page() throws Exception {
-    BufferedReader output =
-        new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      if (line.startsWith("DevTools listening on ws://")) {
-        String host = line.split("/")[2];
-        Thread rest = new Thread(() -> output.lines().forEach(more -> {}), "chromium-output");
-        rest.setDaemon(true);
-        rest.start();
-        HttpRequest list = HttpRequest.newBuilder(URI.create("http://" + host + "/json")).build();
-        String pages = HttpClient.newHttpClient().send(list, BodyHandlers.ofString()).body();
-        for (JsonNode page : JSON.readTree(pages)) {
-          if (page.get("type").asText().equals("page")) {
-            return URI.create(page.get("webSocketDebuggerUrl").asText());
-          }
-        }
-      }
-    }
-    throw new IOException("Chromium did not start");
   }
 
   /** Calls a DevTools protocol method and returns its result. */
@@ -102,8 +81,12 @@ public final class Browser implements AutoCloseable {
     CompletableFuture<JsonNode> answer = new CompletableFuture<>();
     responses.put(number, answer);
     ObjectNode request = JSON.createObjectNode().put("id", number).put("method", method);
+    if (session != null) {
+      request.put("sessionId", session);
+    }
     request.set("params", JSON.valueToTree(parameters));
-    socket.sendText(request.toString(), true).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    process.getOutputStream().write((request + "\0").getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().flush();
     return answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -169,10 +152,25 @@ public final class Browser implements AutoCloseable {
   }
 
   /** Enters a command into the field at the top of the console. */
-  void type(String command) throws Exception {
+  public void type(String command) throws Exception {
     value("document.querySelector('header input').focus()");
     call("Input.insertText", Map.of("text", command));
     press("Enter", 13);
+  }
+
+  /** Waits for an element whose text contains the given one. */
+  public void awaitText(String selector, String text) throws Exception {
+    await(
+        "[...document.querySelectorAll(%s)].some(e => e.innerText.includes(%s))"
+            .formatted(JSON.writeValueAsString(selector), JSON.writeValueAsString(text)));
+  }
+
+  /** Waits for a field, and replaces its text. */
+  public void fill(String selector, String text) throws Exception {
+    String field = "document.querySelector(%s)".formatted(JSON.writeValueAsString(selector));
+    await(field);
+    value(field + ".focus(); " + field + ".select()");
+    call("Input.insertText", Map.of("text", text));
   }
 
   /** Sets the viewport size and the preferred color scheme. */
@@ -202,34 +200,26 @@ public final class Browser implements AutoCloseable {
     all.forEach(ProcessHandle::destroyForcibly);
   }
 
-  private final class Listener implements WebSocket.Listener {
-    private final StringBuilder text = new StringBuilder();
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      text.append(part);
-      if (last) {
-        try {
-          onMessage(JSON.readTree(text.toString()));
-        } catch (IOException e) {
-          throw new IllegalStateException(e);
-        }
-        text.setLength(0);
+  private void readMessages() {
+    try (Scanner messages = new Scanner(process.getInputStream(), StandardCharsets.UTF_8)) {
+      messages.useDelimiter("\0");
+      while (messages.hasNext()) {
+        onMessage(JSON.readTree(messages.next()));
       }
-      from.request(1);
-      return null;
+    } catch (IOException e) {
+      errors.add("Chromium sent a malformed message: " + e);
     }
+  }
 
-    private void onMessage(JsonNode message) {
-      String method = message.path("method").asText();
-      if (message.has("id")) {
-        responses.remove(message.get("id").asInt()).complete(message.path("result"));
-      } else if (method.equals("Runtime.exceptionThrown")) {
-        errors.add(message.at("/params/exceptionDetails").toString());
-      } else if (method.equals("Log.entryAdded")
-          && message.at("/params/entry/level").asText().equals("error")) {
-        errors.add(message.at("/params/entry").toString());
-      }
+  private void onMessage(JsonNode message) {
+    String method = message.path("method").asText();
+    if (message.has("id")) {
+      responses.remove(message.get("id").asInt()).complete(message.path("result"));
+    } else if (method.equals("Runtime.exceptionThrown")) {
+      errors.add(message.at("/params/exceptionDetails").toString());
+    } else if (method.equals("Log.entryAdded")
+        && message.at("/params/entry/level").asText().equals("error")) {
+      errors.add(message.at("/params/entry").toString());
     }
   }
 }

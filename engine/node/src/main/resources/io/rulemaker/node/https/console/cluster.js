@@ -4,7 +4,7 @@ import {commandButton} from './commands.js';
 import {resilienceText} from './failures.js';
 import {agentOutput} from './incidents.js';
 import {path} from './links.js';
-import {has, t} from './messages.js';
+import {dateTime, has, t} from './messages.js';
 
 /** A cause with more factors is shown as one abridged sentence. */
 const MAX_FACTORS = 6;
@@ -36,7 +36,7 @@ export function cluster({state}) {
       [
         connected && status.survival && status.survival.verdict.answer !== 'no' && resilienceText(status.survival),
         t('facts', status.leader ?? '–', status.version),
-        status.lastChange && t('changed', new Date(status.lastChange).toLocaleString(undefined, {hour12: false})),
+        status.lastChange && t('changed', dateTime(status.lastChange)),
         status.lastChangeBy,
       ].filter(Boolean).join(' · ')),
   ];

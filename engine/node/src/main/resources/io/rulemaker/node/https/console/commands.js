@@ -1,5 +1,5 @@
-// Translates CLI commands to API requests. Buttons, suggested remedies and typed commands all use
-// the CLI syntax, so that operators see the command that they could also run in a shell.
+// Translates the commands of buttons and suggested remedies to API requests. They use the CLI
+// syntax, so that operators see what they could also run in a shell. The server parses typed ones.
 import {h} from './preact.module.js';
 import {post} from './server.js';
 import {t} from './messages.js';
@@ -62,15 +62,25 @@ function fail(message, argument) {
  * throws if it is unsupported or fails.
  * @param words the arguments, such as ['resource', 'move', 'web', 'n2']
  * @param policies the files for `policy load`, as [{name, text}]
+ * @param line a typed command instead of `words`; one that is no change returns {output, exitCode}
  */
-export async function execute({words, policies}, previewId) {
-  const {endpoint, force, body} = translate(words, policies);
+export async function execute({words, policies, line}, previewId) {
+  const {endpoint, force, body} = words ? translate(words, policies) : {endpoint: '/command', body: {line}};
   const confirms = previewId !== undefined;
-  return post(`${endpoint}?dryRun=${!confirms}&force=${force}`, body, confirms ? {'If-Match': `"${previewId}"`} : {});
+  return post(`${endpoint}?dryRun=${!confirms}${force ? '&force=true' : ''}`, body,
+    confirms ? {'If-Match': `"${previewId}"`} : {});
 }
 
-/** Opens the preview of a command. */
-export const propose = (words, policies) => dispatchEvent(new CustomEvent('propose', {detail: {words, policies}}));
+const open = proposal => dispatchEvent(new CustomEvent('propose', {detail: proposal}));
+
+/**
+ * Opens the preview of a command.
+ * @param more its `policies`, and `onRejected`, which takes over an error that has `fields`
+ */
+export const propose = (words, more) => open({words, ...more});
+
+/** Opens the preview or the output of a typed command. */
+export const proposeLine = line => open({line});
 
 function translate(words, policies) {
   const args = words.filter(word => word !== '--force');

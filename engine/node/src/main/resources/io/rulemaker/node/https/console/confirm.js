@@ -4,12 +4,15 @@ import {execute, undoCommand} from './commands.js';
 import {t} from './messages.js';
 
 /**
- * Previews `proposal`, which is {words, policies}, and applies it if it still has that effect.
+ * Previews `proposal`, which is an argument of `execute`, and applies it if it still has that effect.
  * Calls `onApplied` with {text, undo}.
  */
 export class Confirmation extends Component {
   componentDidMount() {
-    this.attempt(async () => this.setState({preview: await execute(this.props.proposal)}));
+    this.attempt(async () => {
+      const result = await execute(this.props.proposal);
+      this.setState('output' in result ? {printed: result} : {preview: result});
+    });
   }
 
   apply() {
@@ -25,17 +28,27 @@ export class Confirmation extends Component {
     try {
       await request();
     } catch (error) {
+      if (error.fields && this.props.proposal.onRejected) {
+        this.props.onCancel();
+        this.props.proposal.onRejected(error);
+        return;
+      }
       this.setState(error.preview ? {preview: error.preview, error: t('effectChanged')} : {error: error.message});
       this.cancel?.focus();
     }
     this.setState({busy: false});
   }
 
-  render({proposal, connected, onCancel}, {preview, error, busy}) {
+  render({proposal, connected, node, onCancel}, {preview, printed, error, busy}) {
+    const command = h('p', {}, h('code', {}, 'rulemaker ', proposal.words?.map(withoutSecret).join(' ')
+      ?? withoutSecret(proposal.line.replace(/^rulemaker\s+/, ''))));
+    if (printed || proposal.line && !preview && !error) {
+      return [h('h1', {}, t('command')), command, printed ? output(printed) : h('p', {class: 'facts'}, t('loading'))];
+    }
     const {fenced, effects, actions, reasons} = preview?.prediction ?? {};
     return [
       h('h1', {}, t('confirmChange')),
-      h('p', {}, h('code', {}, ['rulemaker', ...proposal.words.map(withoutSecret)].join(' '))),
+      command,
       !preview && !error && h('p', {class: 'facts'}, t('simulating')),
       error && h('p', {class: 'problem bad', role: 'alert'}, error),
       preview && h('ul', {class: 'steps'},
@@ -45,16 +58,24 @@ export class Confirmation extends Component {
       preview && h('details', {},
         h('summary', {}, t('details')),
         h('pre', {}, [...preview.messages, ...preview.prediction.diff, ...actions, ...reasons].join('\n'))),
-      preview?.warnings.length > 0 &&
-        h('ul', {class: 'problem warn'}, preview.warnings.map(warning => h('li', {}, warning))),
-      !connected && h('p', {class: 'problem bad'}, t('disconnected')),
+      warnings(preview?.warnings),
+      effects?.some(({from, to}) => from.length === 0 && to.some(other => other !== node)) &&
+        preview.prediction.diff.some(line => /^\+\s*primitive /.test(line)) && h('small', {}, t('checkedOnly', node)),
       h('nav', {},
-        h('button', {class: 'button main', disabled: !preview || busy || !connected, onClick: () => this.apply()},
+        h('button', {class: 'button main', disabled: !preview?.previewId || busy || !connected, onClick: () => this.apply()},
           t(busy && preview ? 'applying' : 'apply')),
         h('button', {class: 'button', ref: button => { this.cancel = button; }, onClick: onCancel}, t('cancel'))),
     ];
   }
 }
+
+/** Lists the warnings of a preview or a comparison. */
+export const warnings = all => all?.length > 0 &&
+  h('ul', {class: 'problem warn'}, all.map(warning => h('li', {}, warning)));
+
+/** Shows what a typed command has printed. It can be scrolled with the keyboard. */
+const output = ({output: text, exitCode}) =>
+  h('pre', {class: exitCode === 0 ? '' : 'problem bad', role: 'status', tabIndex: 0}, text || t('noOutput'));
 
 /** Only the server knows which values are secret. Its diff shows the others. */
 const withoutSecret = word => word.replace(/=.+/s, '=…');
@@ -69,6 +90,6 @@ function consequence({service, change, from, to, downtimeSeconds}) {
   }
   return [
     t(change, service, from.join(', '), to.join(', ')),
-    downtimeSeconds > 0 && h('small', {}, ' ' + t('downtime', downtimeSeconds)),
+    downtimeSeconds > 0 && [' ', h('small', {}, t('downtime', downtimeSeconds))],
   ];
 }

@@ -1,11 +1,12 @@
 // The console: holds the state and renders it after each change.
 import {h, render} from './preact.module.js';
 import {post, subscribe} from './server.js';
+import {banner} from './banner.js';
 import {cluster, outageNotice} from './cluster.js';
-import {commandButton, propose} from './commands.js';
-import {Dialog, dialogs} from './dialogs.js';
+import {commandButton, proposeLine} from './commands.js';
+import {Dialog, dialogs, findResource} from './dialogs.js';
 import {discardDrafts} from './drafts.js';
-import {Failures} from './failures.js';
+import {failures} from './failures.js';
 import {incidents, recentTimeline} from './incidents.js';
 import {parts, path} from './links.js';
 import {Login} from './login.js';
@@ -23,14 +24,14 @@ const state = {
   filter: '',
   route: [''], // the route of the page, which a dialog may cover
   dialog: null, // the route of that dialog: [kind, name]
-  proposal: null, // the command that awaits confirmation, which may contain secrets: {words, policies}
+  proposal: null, // the command that awaits confirmation, which may contain secrets: see commands.js
   done: null, // the last change: {text, undo}
 };
 
 /** The pages by the first segment of the route. */
 const pages = {
   '': cluster,
-  failures: props => h(Failures, props),
+  failures,
   incidents,
   timeline: recentTimeline,
   policies: props => h(Policies, props),
@@ -62,6 +63,7 @@ function draw() {
 
 function frame() {
   const {status, route: [page]} = state;
+  const field = t(state.user.role === 'operator' ? 'find' : 'search');
   return [
     h('header', {},
       h('a', {href: '#/', class: 'name'},
@@ -70,10 +72,10 @@ function frame() {
         h('a', {href: '#/' + name, 'aria-current': name === page ? 'page' : null},
           t(name || 'cluster')))),
       h('input', {
-        type: 'search', placeholder: t('find'), 'aria-label': t('find'), value: state.filter,
-        title: 'resource restart web', autocomplete: 'off',
+        type: 'search', placeholder: field, 'aria-label': field, value: state.filter,
+        autocomplete: 'off', autocapitalize: 'off', spellcheck: false,
         onInput: event => update({filter: event.target.value}),
-        onKeyDown: event => event.key === 'Enter' && command(event.target.value),
+        onKeyDown: event => event.key === 'Enter' && !event.isComposing && enter(event),
       }),
       h('span', {class: state.connected ? 'live' : 'live off', role: 'status'},
         t(state.connected ? 'live' : 'disconnected')),
@@ -84,12 +86,12 @@ function frame() {
         h('option', {value: code, selected: code === document.documentElement.lang}, name))),
       h('span', {class: 'user'}, state.user.name),
       h('button', {class: 'button', onClick: logOut}, t('logOut'))),
-    (state.silent || state.error) && banner(state),
+    banner(state),
+    state.done && toast(state.done), // It precedes the page, so that the keyboard reaches Undo quickly.
     h('main', {class: state.connected ? '' : 'stale'},
       state.connected && page !== '' && outageNotice(status),
       status && pages[page]({state, update})),
     status && h(Dialog, {state, update}),
-    state.done && toast(state.done),
   ];
 }
 
@@ -98,31 +100,17 @@ function logOut() {
   post('/logout', {}).then(() => location.reload(), error => update({done: {text: error.message}}));
 }
 
-/** Reports that the status is unknown, with links to the consoles of the other members. */
-function banner({status, silent, error}) {
-  const others = Object.keys(status?.hosts ?? {}).filter(name => name !== status.node);
-  return h('div', {class: 'problem bad banner', role: 'alert'},
-    h('p', {}, h('b', {}, silent ? t('notResponding', status?.node ?? location.hostname) : error)),
-    others.length > 0 && t('otherConsoles'),
-    others.map(name => h('a', {class: 'button', href: consoleOf(name, status)}, name)));
-}
-
-/**
- * Returns the URL of this page on another member, by node name if it was opened by node name.
- */
-function consoleOf(name, {node, hosts}) {
-  const url = new URL(location.hash, location.origin);
-  const [first, ...domain] = url.hostname.split('.');
-  url.hostname = first === node ? [name, ...domain].join('.') : hosts[name];
-  return url.href;
-}
-
-/** Opens the preview of a typed command. */
-function command(text) {
-  const words = text.trim().replace(/^rulemaker\s+/, '').split(/\s+/);
-  if (words.length > 1) {
+/** Opens the resource or node that the field names, or else runs its text as a command. */
+function enter(event) {
+  const text = event.target.value.trim();
+  const kind = state.status?.nodes.some(node => node.name === text) ? 'node'
+    : state.status && findResource(state.status.resources, text) && 'resource';
+  event.preventDefault(); // The key would also press the first button of the dialog.
+  if (kind) {
+    location.hash = path(kind, text);
+  } else if (text && state.user.role === 'operator') {
     update({filter: ''});
-    propose(words);
+    proposeLine(text);
   }
 }
 
@@ -174,6 +162,7 @@ function navigate() {
 
 setLanguage(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
 addEventListener('hashchange', navigate);
+document.addEventListener('visibilitychange', () => update({}));
 addEventListener('propose', ({detail}) => update({proposal: detail}));
 navigate();
 subscribe({

@@ -1,8 +1,9 @@
 // Dialogs for a resource, a node, a ticket, a simulated failure, and the preview of a command.
 import {Component, h} from './preact.module.js';
+import {banner} from './banner.js';
 import {canChange, commandButton, propose} from './commands.js';
 import {Confirmation} from './confirm.js';
-import {impact} from './failures.js';
+import {forecastProgress, impact, loadForecast} from './failures.js';
 import {path} from './links.js';
 import {Live} from './live.js';
 import {get} from './server.js';
@@ -12,9 +13,9 @@ import {t} from './messages.js';
 /** How each dialog is rendered and which data it loads, by the first segment of the route. */
 export const dialogs = {
   resource: {draw: resourceDialog, load: id => get(`/resources/${encodeURIComponent(id)}/explanation`)},
-  node: {draw: nodeDialog, load: loadNode},
-  ticket: {draw: ticketDialog, load: () => null},
-  failure: {draw: failureDialog, load: () => get('/resilience')},
+  node: {draw: nodeDialog, load: loadNode, isPartial: ({analysis}) => analysis && !analysis.report},
+  ticket: {draw: ticketDialog, load: async () => null},
+  failure: {draw: failureDialog, load: loadForecast, isPartial: ({report}) => !report},
 };
 
 /** Shows the proposed command, or else the dialog for the route, such as #/resource/ID. */
@@ -42,23 +43,26 @@ export class Dialog extends Component {
   render({state, update}) {
     const {proposal, dialog} = state;
     return h('dialog', {
-      ref: element => { this.element = element; },
+      ref: element => { this.element = element; }, 'aria-label': proposal ? t('command') : dialog?.[1],
       onClose: () => (state.proposal || state.dialog) && !this.element.open && this.leave(),
       onClick: event => { if (event.target === this.element) { this.element.close(); } },
     }, (proposal || dialog) && h('div', {},
       h('button', {class: 'close', 'aria-label': t('close'), onClick: () => this.element.close()}, '×'),
       proposal
         ? h(Confirmation, {
-          key: proposal, proposal, connected: state.connected,
+          key: proposal, proposal, connected: state.connected, node: state.status.node,
           onApplied: done => this.leave({done}), onCancel: () => update({proposal: null}),
         })
         : h(Live, {
           key: dialog.join('/'), revision: state.status, load: () => dialogs[dialog[0]].load(dialog[1], state),
-          draw: (data, error) => [
+          isPartial: dialogs[dialog[0]].isPartial,
+          // While the member does not respond, all that the dialog would show is unknown.
+          draw: (data, error) => !state.connected ? h('h1', {}, dialog[1], h('small', {}, t('unknown'))) : [
             dialogs[dialog[0]].draw(dialog[1], state, data, error),
-            (error || !state.connected) && h('p', {class: 'problem bad'}, error || t('disconnected')),
+            error && h('p', {class: 'problem bad'}, error),
           ],
-        })));
+        }),
+      banner(state)));
   }
 }
 
@@ -68,7 +72,7 @@ const actions = (state, ...all) => h('nav', {'aria-label': t('actions')},
 
 function resourceDialog(id, state, data, error) {
   // The explanation of a cloned primitive is that of its clone.
-  const lineage = find(state.status.resources, data?.resource ?? id);
+  const lineage = findResource(state.status.resources, data?.resource ?? id);
   return [
     h('h1', {}, id, h('small', {}, data?.agent || lineage?.at(-1).kind)),
     !data && !error && h('p', {class: 'facts'}, t('simulating')),
@@ -115,11 +119,11 @@ function relations(all) {
 }
 
 async function loadNode(name, {status, user}) {
-  const [report, values] = await Promise.all([
-    status.survival && get('/resilience'),
+  const [analysis, values] = await Promise.all([
+    status.survival && loadForecast().catch(error => ({report: {forecasts: []}, error: error.message})),
     user.role === 'operator' && get(`/nodes/${encodeURIComponent(name)}/attributes`),
   ]);
-  return {report, values};
+  return {analysis, values};
 }
 
 /** Lists the permanent and transient attributes and the utilization of a node. */
@@ -130,13 +134,17 @@ const attributes = values => Object.entries(values).map(([kind, pairs]) => Objec
 
 function nodeDialog(name, state, data) {
   const {status} = state;
-  const {report, values} = data ?? {};
+  const {analysis, values} = data ?? {};
   const node = status.nodes.find(each => each.name === name);
-  const forecast = report?.forecasts.find(each => each.failure === `node ${name} loses power`);
+  const forecast = analysis?.report?.forecasts.find(each => each.failure === `node ${name} loses power`);
   return [
     h('h1', {}, name, h('small', {}, node?.state.toLowerCase())),
     node && nodeActions(node, forecast, state),
-    node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, state)],
+    !node && h('p', {class: 'problem bad'}, t('notFound', name)),
+    node?.online && (forecast || analysis?.error || analysis?.report === null) && [
+      h('h2', {}, t('ifLost')),
+      forecast ? impact(forecast, state) : analysis.error ? h('p', {}, analysis.error) : forecastProgress(analysis),
+    ],
     values && attributes(values),
     node && canChange(state) && valueForm('node', name, ['attribute', 'attribute --utilization']),
   ];
@@ -178,9 +186,13 @@ function valueForm(what, id, kinds) {
     h('button', {class: 'button'}, t('set')));
 }
 
-function failureDialog(name, state, report) {
-  const forecast = report?.forecasts.find(each => each.failure === name);
-  return [h('h1', {}, name), forecast && impact(forecast, state)];
+function failureDialog(name, state, analysis, error) {
+  const forecast = analysis?.report?.forecasts.find(each => each.failure === name);
+  return [
+    h('h1', {}, name),
+    forecast ? impact(forecast, state)
+      : analysis?.report ? h('p', {}, t('noForecast')) : !error && forecastProgress(analysis ?? {}),
+  ];
 }
 
 const baseId = resource => resource.id.replace(/:\d+$/, '');
@@ -188,9 +200,9 @@ const baseId = resource => resource.id.replace(/:\d+$/, '');
 const primitives = resource => resource.children?.flatMap(primitives) ?? [resource];
 
 /** Returns a resource after its ancestors, or null if it does not exist. */
-function find(resources, id) {
+export function findResource(resources, id) {
   for (const resource of resources) {
-    const rest = baseId(resource) === id ? [] : find(resource.children ?? [], id);
+    const rest = baseId(resource) === id ? [] : findResource(resource.children ?? [], id);
     if (rest) {
       return [resource, ...rest];
     }

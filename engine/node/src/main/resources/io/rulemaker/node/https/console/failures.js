@@ -1,74 +1,46 @@
 // The failure analysis: a matrix of single failures and the affected services.
-import {Component, h} from './preact.module.js';
+import {h} from './preact.module.js';
 import {commandButton} from './commands.js';
 import {path} from './links.js';
+import {Live} from './live.js';
 import {get} from './server.js';
 import {t} from './messages.js';
 
 /** Limits the number of services to keep rendering fast; the search field finds the others. */
 const MAX_COLUMNS = 60;
 
-/**
- * The request in progress, which outlives the page. The analysis can take long, and repeated
- * requests would use up the connections that the browser allows.
- */
-let pending = null;
+/** Returns {done, total, report}, and makes the member compute the report if it is outdated. */
+export const loadForecast = () => get('/resilience/progress');
 
-function requestReport(summary) {
-  if (pending?.summary !== summary) {
-    const own = pending = {summary, report: get('/resilience').finally(() => {
-      pending = pending === own ? null : pending;
-    })};
-  }
-  return pending.report;
-}
+/** Shows how much of the failure analysis is complete. */
+export const forecastProgress = ({done, total}) => h('label', {class: 'facts progress'},
+  total > 0 ? t('analyzed', done, total) : t('simulating'), h('progress', total > 0 ? {value: done, max: total} : {}));
 
-/** The failure report, computed by the cluster after each change. */
-export class Failures extends Component {
-  componentDidMount() {
-    this.load();
-  }
+/** The failure report for the current state. An outdated one is never shown. */
+export const failures = ({state}) => h(Live, {
+  key: 'failures', revision: state.status, load: loadForecast, isPartial: ({report}) => !report,
+  draw: (forecast, error) => error ? h('p', {class: 'problem bad'}, error)
+    : forecast?.report ? matrix(forecast.report, state.filter) : forecastProgress(forecast ?? {}),
+});
 
-  componentDidUpdate() {
-    this.load();
-  }
-
-  async load() {
-    const {state, update} = this.props;
-    const summary = JSON.stringify(state.status.survival ?? null);
-    if (summary !== this.summary) {
-      this.summary = summary;
-      try {
-        update({report: await requestReport(summary), failed: ''});
-      } catch (error) {
-        update({failed: error.message});
-      }
-    }
-  }
-
-  render({state}) {
-    const {report, filter, failed} = state;
-    if (!report) {
-      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || t('simulating'));
-    }
-    const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
-      .filter(name => name.toLowerCase().includes(filter.toLowerCase()));
-    return [
-      h('p', {class: `problem ${{yes: 'ok', no: 'bad'}[report.verdict.answer] ?? ''}`},
-        h('b', {}, resilienceText(report))),
-      h('p', {class: 'legend facts'}, ['stop', 'gone', 'again', 'less', 'twice'].map(kind =>
-        h('span', {}, h('i', {class: `mark ${kind}`}, marks[kind]), t(`is ${kind}`)))),
-      h('div', {class: 'map'}, h('table', {},
-        h('thead', {}, h('tr', {}, h('td', {}), services.slice(0, MAX_COLUMNS).map(name =>
-          h('th', {scope: 'col', key: name}, h('span', {}, name))))),
-        h('tbody', {}, report.forecasts.filter(each => affectedServices(each).length > 0 || each.remedy)
-          .map(forecast => h('tr', {key: forecast.failure},
-            h('th', {scope: 'row'}, h('a', {href: path('failure', forecast.failure)}, forecast.failure,
-              forecast.remedy && h('small', {class: 'mend'}, t('remedyAvailable')))),
-            services.slice(0, MAX_COLUMNS).map(name => h('td', {key: name}, cell(forecast, name)))))))),
-      report.idle.length > 0 && h('p', {class: 'facts'}, t('idle', report.idle.join(', '))),
-    ];
-  }
+function matrix(report, filter) {
+  const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
+    .filter(name => name.toLowerCase().includes(filter.toLowerCase()));
+  return [
+    h('p', {class: `problem ${{yes: 'ok', no: 'bad'}[report.verdict.answer] ?? ''}`},
+      h('b', {}, resilienceText(report))),
+    h('p', {class: 'legend facts'}, ['stop', 'gone', 'again', 'less', 'twice'].map(kind =>
+      h('span', {}, h('i', {class: `mark ${kind}`}, marks[kind]), t(`is ${kind}`)))),
+    h('div', {class: 'map'}, h('table', {},
+      h('thead', {}, h('tr', {}, h('td', {}), services.slice(0, MAX_COLUMNS).map(name =>
+        h('th', {scope: 'col', key: name}, h('span', {}, name))))),
+      h('tbody', {}, report.forecasts.filter(each => affectedServices(each).length > 0 || each.remedy)
+        .map(forecast => h('tr', {key: forecast.failure},
+          h('th', {scope: 'row'}, h('a', {href: path('failure', forecast.failure)}, forecast.failure,
+            forecast.remedy && h('small', {class: 'mend'}, t('remedyAvailable')))),
+          services.slice(0, MAX_COLUMNS).map(name => h('td', {key: name}, cell(forecast, name)))))))),
+    report.idle.length > 0 && h('p', {class: 'facts'}, t('idle', report.idle.join(', '))),
+  ];
 }
 
 /** Summarizes whether the cluster survives every single failure. */

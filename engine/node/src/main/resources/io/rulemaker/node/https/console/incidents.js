@@ -1,11 +1,12 @@
 // The recent timeline, and the incident reports.
 import {h} from './preact.module.js';
 import {commandButton} from './commands.js';
+import {warnings} from './confirm.js';
 import {path} from './links.js';
 import {Live} from './live.js';
 import {get} from './server.js';
 import {seconds, Timeline} from './timeline.js';
-import {t} from './messages.js';
+import {dateTime, t} from './messages.js';
 
 /** Renders the response of a path of the API, and keeps it as current as `revision`. */
 const loaded = ({key, from, revision, draw, optional}) => h(Live, {
@@ -15,7 +16,8 @@ const loaded = ({key, from, revision, draw, optional}) => h(Live, {
 });
 
 export const recentTimeline = ({state}) => loaded({
-  key: 'timeline', from: '/timeline', revision: state.status, draw: ({timeline}) => h(Timeline, {timeline}),
+  key: 'timeline', from: '/timeline', revision: state.status,
+  draw: all => [warnings(all.warnings), h(Timeline, {timeline: all.timeline})],
 });
 
 /** Shows what the agent printed for each failed action of the status. */
@@ -39,13 +41,13 @@ export function incidents({state}) {
       draw: ({timeline, incidents: [incident]}) => [incidentReport(incident, state), h(Timeline, {timeline, eventsFirst: true})],
     })
     : loaded({
-      key: 'incidents', revision: state.status, from: '/timeline', draw: all => all.incidents.length === 0
-        ? h('p', {class: 'problem ok'}, h('b', {}, t('noIncidents')))
+      key: 'incidents', revision: state.status, from: '/timeline', draw: all => [warnings(all.warnings), all.incidents.length === 0
+        ? h('p', {class: all.warnings.length > 0 ? 'problem' : 'problem ok'}, h('b', {}, t('noIncidents')))
         : h('ul', {class: 'incidents'}, all.incidents.map(incident =>
           h('li', {}, h('a', {href: path('incidents', incident.id)},
-            h('time', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false})),
+            h('time', {}, dateTime(incident.fromMs)),
             h('b', {}, incident.summary),
-            h('small', {}, outageSummary(incident)))))),
+            h('small', {}, outageSummary(incident))))))],
     });
 }
 
@@ -74,7 +76,7 @@ function interruption({service, from, to, confirmedMs, noticedMs, endMs}, down, 
 function incidentReport(incident, state) {
   const longestMs = Math.max(1, ...[...incident.outages, ...incident.unknown].map(each => each.endMs - each.confirmedMs));
   return h('section', {class: 'report'},
-    h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
+    h('h1', {}, incident.summary, h('small', {}, dateTime(incident.fromMs))),
     h('ul', {class: 'outages'}, incident.outages.map(each => interruption(each, true, longestMs)),
       incident.unknown.map(each => interruption(each, false, longestMs))),
     incident.blocker && h('p', {class: 'problem bad'}, incident.blocker),

@@ -8,17 +8,20 @@ const messages = {
   isolated: ['isolated', '网络孤立', 'ネットワークから孤立'],
   actions: ['Actions', '操作', '操作'],
   activate: ['End standby', '结束待机', 'スタンバイ解除'],
+  analyzed: ['Analyzed {0} of {1} failures', '已分析 {1} 种故障中的 {0} 种', '{1} 件の障害のうち {0} 件を分析済み'],
   apply: ['Apply', '执行', '実行'],
   applying: ['Applying …', '正在执行……', '実行中…'],
   atRisk: ['At risk:', '若发生故障：', '次に障害が起きると：'],
   builtInOnly: ['Only the built-in policies are active.', '仅内置策略生效。', '組み込みポリシーのみ有効です。'],
   cancel: ['Cancel', '取消', 'キャンセル'],
   changed: ['changed {0}', '修改于 {0}', '{0} に変更'],
+  checkedOnly: ['Only {0} was checked for the required agents and programs.', '仅在 {0} 上检查了所需的代理和程序。', '必要なエージェントとプログラムは {0} でのみ確認しました。'],
   cleanup: ['Clean up failures', '清除故障记录', '障害記録を消去'],
   clear: ['Clear moves and bans', '撤销移动和禁止', '移動と禁止を解除'],
   close: ['Close', '关闭', '閉じる'],
   cluster: ['Cluster', '集群', 'クラスター'],
   'configure confirm': ['Keep the change', '保留更改', '変更を維持'],
+  command: ['Command', '命令', 'コマンド'],
   confirm: ['Confirm that it is powered off', '我已确认它已断电', '電源断を確認した'],
   confirmChange: ['Apply this change?', '确认执行？', '実行しますか？'],
   createUser: ['To get a token, run on any member:', '要获取令牌，请在任一成员上运行：', 'トークンを取得するには、任意のメンバーで実行：'],
@@ -67,7 +70,10 @@ const messages = {
   noConclusions: ['no current conclusions', '目前没有结论', '現在は結論なし'],
   nodes: ['Nodes', '节点', 'ノード'],
   noDowntime: ['no downtime', '没有服务中断', '停止したサービスなし'],
+  noForecast: ['The current analysis does not include this failure.', '当前分析不包含此故障。', '現在の分析にこの障害は含まれていません。'],
   noIncidents: ['No incidents have been recorded', '自开始记录以来没有故障', '記録開始以来、障害はありません'],
+  noOutput: ['The command printed nothing.', '命令没有输出。', 'コマンドの出力はありません。'],
+  notFound: ['{0} does not exist.', '{0} 不存在。', '{0} は存在しません。'],
   nothingMoves: ['No service stops, starts or moves.', '没有服务停止、启动或移动。', '停止・起動・移動するサービスはありません。'],
   noResponse: ['{0} did not respond. The request may have been carried out; check the status.', '{0} 没有响应。请求可能已执行，请检查状态。', '{0} が応答しませんでした。要求は実行された可能性があります。状態を確認してください。'],
   notResponding: ['{0} is not responding. The state of the cluster is unknown. Reconnecting …', '{0} 没有响应，集群状态未知。正在重新连接……', '{0} が応答しません。クラスターの状態は不明です。再接続中…'],
@@ -82,6 +88,7 @@ const messages = {
   prepare: ['Prerequisites on every node:', '请先在每个节点上准备：', '事前に各ノードで必要：'],
   preview: ['Preview', '查看其效果', '効果を見る'],
   waitingActions: ['Waiting actions', '等待中的操作', '待機中の操作'],
+  previewAnyway: ['Preview anyway', '仍然预览', '無視して効果を見る'],
   problems: ['Problems', '需要处理的问题', '対応が必要なこと'],
   promote: ['Promote', '提升', '昇格'],
   promoted: ['promoted', '主', '昇格'],
@@ -96,6 +103,7 @@ const messages = {
   restarts: ['{0} restarts on {1}', '{0} 在 {1} 上重启', '{0} は {1} で再起動'],
   revoke: ['Revoke', '收回', '取消'],
   revoked: ['revoked', '已收回', '取消済み'],
+  search: ['Search', '查找', '検索'],
   servicesDown: ['services down: {0}', '{0} 个服务中断', '{0} 個のサービスが停止'],
   servicesUnknown: ['services in an unknown state: {0}', '{0} 个服务状态未知', '{0} 個のサービスが状態不明'],
   set: ['Set', '设置', '設定'],
@@ -124,6 +132,7 @@ const messages = {
   unset: ['Unset', '取消该设置', '解除する'],
   unsupported: ['The console does not support "{0}". Use the command line.', '控制台不支持“{0}”，请使用命令行。', 'コンソールは「{0}」に対応していません。コマンドラインを使用してください。'],
   unsurvivedFailures: ['{0} of {1} single failures cause an outage or a split brain', '{1} 种单点故障中有 {0} 种会造成损害', '{1} 件の単一障害のうち {0} 件で被害が出ます'],
+  updating: ['Updating … This page may be outdated.', '正在更新……此页面可能已过时。', '更新中…このページは古い可能性があります。'],
   userName: ['User name', '用户名', 'ユーザー名'],
   utilization: ['Capacities', '容量', '容量'],
   zoomIn: ['Zoom in', '放大', '拡大'],
@@ -188,3 +197,7 @@ export function t(key, ...args) {
   const text = messages[key]?.[language] ?? messages[key]?.[0] ?? key;
   return text.replace(/\{(\d)\}/g, (all, index) => args[index]);
 }
+
+/** Formats a date and time for the selected language. English follows the browser's region. */
+export const dateTime = time =>
+  new Date(time).toLocaleString(language === 0 ? undefined : document.documentElement.lang, {hourCycle: 'h23'});

@@ -1,6 +1,7 @@
 // The active custom policies and their conclusions, and an editor for trying a policy.
 import {Component, h} from './preact.module.js';
 import {canChange, commandButton, propose} from './commands.js';
+import {warnings} from './confirm.js';
 import {drafts, saveDrafts} from './drafts.js';
 import {Live} from './live.js';
 import {get, post} from './server.js';
@@ -49,7 +50,7 @@ export class Policies extends Component {
 
   render({state}) {
     return h(Live, {
-      revision: state.status, load: () => get('/policies'), draw: (policies, error) => this.page(policies, error),
+      key: 'policies', revision: state.status, load: () => get('/policies'), draw: (policies, error) => this.page(policies, error),
     });
   }
 
@@ -85,11 +86,12 @@ export class Policies extends Component {
         }),
         difference && h('pre', {class: difference.error ? 'problem bad' : ''},
           difference.pending ? t('simulating') : difference.error ?? comparisonText(difference)),
+        warnings(difference?.warnings),
         h('nav', {},
           h('button', {class: 'button main'}, t('tryIt')),
           canChange(state) && h('button', {
             class: 'button', type: 'button',
-            onClick: () => propose(['policy', 'load'], this.files()),
+            onClick: () => propose(['policy', 'load'], {policies: this.files()}),
           }, t('load')))),
     ];
   }

@@ -5,6 +5,9 @@ import {drafts, saveDrafts} from './drafts.js';
 import {get} from './server.js';
 import {t} from './messages.js';
 
+/** The status if only agents or programs are missing, which --force overrides. */
+const UNPROCESSABLE = 422;
+
 export class Recipes extends Component {
   componentDidMount() {
     get('/recipes').then(
@@ -12,10 +15,17 @@ export class Recipes extends Component {
   }
 
   /** Opens the preview of the recipe with the values of a form. */
-  preview(name, form) {
+  preview(name, form, ...options) {
     const values = [...new FormData(form)].filter(([, value]) => value !== '')
       .map(([key, value]) => `${key}=${value}`);
-    propose(['recipe', 'apply', name, ...values]);
+    this.setState({rejected: null});
+    propose(['recipe', 'apply', name, ...values, ...options], {onRejected: error => this.reject(name, form, error)});
+  }
+
+  /** Shows each problem beside its field, and moves to the first one once the dialog has closed. */
+  reject(name, form, {fields, status}) {
+    this.setState({rejected: {name, fields, forcible: status === UNPROCESSABLE}});
+    requestAnimationFrame(() => form.querySelector('[aria-invalid=true]')?.focus());
   }
 
   save(name, form) {
@@ -23,11 +33,13 @@ export class Recipes extends Component {
     saveDrafts({recipes: {...drafts().recipes, [name]: Object.fromEntries(typed)}});
   }
 
-  render({state}, {recipes, error}) {
+  render({state}, {recipes, error, rejected}) {
     if (!recipes) {
       return h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
     }
     const filter = state.filter.toLowerCase();
+    const problemOf = (name, key) => rejected?.name === name && rejected.fields[key];
+    const problem = text => text && h('span', {class: 'problem bad', role: 'alert'}, text);
     return Object.entries(recipes)
       .filter(([name, {title}]) => (name + title).toLowerCase().includes(filter))
       .map(([name, {title, prepare, parameters}]) => h('details', {class: 'policy', name: 'recipe', key: name},
@@ -41,9 +53,16 @@ export class Recipes extends Component {
             h('span', {}, key, h('small', {}, ' ' + parameter.about)),
             h('input', {
               name: key, required: parameter.default === null, placeholder: parameter.default,
+              'aria-invalid': Boolean(problemOf(name, key)), autocapitalize: 'off', spellcheck: false,
               defaultValue: drafts().recipes[name]?.[key],
               ...parameter.is.toLowerCase() === 'password' && {type: 'password', autocomplete: 'new-password'},
-            }))),
-          h('nav', {}, h('button', {class: 'button main'}, t('preview'))))));
+            }),
+            problem(problemOf(name, key)))),
+          problem(problemOf(name, '')),
+          h('nav', {},
+            h('button', {class: 'button main'}, t('preview')),
+            rejected?.name === name && rejected.forcible && h('button', {
+              class: 'button', type: 'button', onClick: event => this.preview(name, event.target.form, '--force'),
+            }, t('previewAnyway'))))));
   }
 }

@@ -22,6 +22,9 @@ const SILENCE_MS = 4000;
  */
 const RECONNECT_MS = 10000;
 
+/** The server ends a request after 90 s, unless its host has lost power. */
+const REQUEST_MS = 100000;
+
 const RETRY_MS = 1000;
 
 /** Passes the events to all tabs. A browser allows only six connections to a server. */
@@ -115,7 +118,7 @@ async function readStream(onEvent) {
 const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
 /** Sends a request. The browser's own error, "Failed to fetch", would not say what has failed. */
-const send = (path, options, failure) => fetch(API + path, options).catch(() => {
+const send = (path, options, failure) => fetch(API + path, {...options, signal: AbortSignal.timeout(REQUEST_MS)}).catch(() => {
   throw new Error(t(failure, location.hostname));
 });
 
@@ -151,7 +154,7 @@ async function parse(response) {
     if (response.status === 401) {
       handle('loggedOut');
     }
-    throw Object.assign(new Error(json.detail), {preview: json.preview});
+    throw Object.assign(new Error(json.detail), {preview: json.preview, fields: json.fields, status: response.status});
   }
   return json;
 }

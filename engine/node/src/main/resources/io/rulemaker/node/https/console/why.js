@@ -7,15 +7,18 @@ const INFINITY = 1000000;
 
 /** Renders the explanation of a resource, of its promoted role and of its members. */
 export function why(explanation, state) {
-  const {resource, promoted, obstacles, options} = explanation;
+  const {resource, promoted, obstacles, options, followed} = explanation;
   const parts = leaves(explanation);
   const move = (label, targets, ...flags) => node => targets.includes(node) &&
     commandButton(state, t(label, node), 'resource', 'move', ...flags, resource, node);
   return [
     suggestion(explanation),
     promoted && scores(promoted, true, {}, move('switchOver', options.switchoverTargets, '--promoted')),
+    // The sentence above compares the scores of the resource that this one follows.
+    ...followed.flatMap(other => other.promoted ? [other.promoted] : leaves(other))
+      .map(other => scores(other, true, {}, () => null)),
     ...parts.map((part, index) =>
-      scores(part, parts.length > 1 || promoted, obstacles, move('moveTo', index === 0 ? options.moveTargets : []))),
+      scores(part, parts.length > 1 || promoted || followed.length > 0, obstacles, move('moveTo', index === 0 ? options.moveTargets : []))),
   ];
 }
 

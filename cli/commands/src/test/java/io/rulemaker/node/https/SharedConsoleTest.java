@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the console with two operators in two browsers, with many tabs, and across reloads. */
 @Timeout(180)
 @Tag("system")
-class SharedConsoleTest extends HttpsTest {
+class SharedConsoleTest extends CommandsHttpsTest {
   private static final String BOBS_TOKEN = User.newToken();
   private static final User BOB = User.make("bob", UserRole.OPERATOR, BOBS_TOKEN);
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the web console in a real browser. */
 @Timeout(180)
 @Tag("system")
-class ConsoleTest extends HttpsTest {
+class ConsoleTest extends CommandsHttpsTest {
   private static final int TAB = 9;
   private static final int ENTER = 13;
 
@@ -158,22 +158,6 @@ class ConsoleTest extends HttpsTest {
     browser.click("header nav a", "Failures");
 
     browser.await("document.querySelector('.map')");
-  }
-
-  @Test
-  void returningToFailuresPageDoesNotRepeatPendingRequest() throws Exception {
-    open("vera", verasToken);
-    browser.value(
-        "window.requests = 0; const send = fetch; window.fetch = (url, options) => url.endsWith('/resilience') ? new Promise(() => requests++) : send(url, options); 0");
-
-    for (int i = 0; i < 2; i++) {
-      browser.click("header nav a", "Failures");
-      browser.await("document.body.innerText.includes('Simulating')");
-      browser.click("header nav a", "Cluster");
-      browser.await("document.querySelector('.node')");
-    }
-
-    assertEquals(1, browser.value("requests").asInt());
   }
 
   @Test
@@ -498,6 +482,33 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('dialog .steps li')");
     choose("Apply");
     browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
+    choose("Undo");
+    browser.await("document.querySelector('dialog .steps li')");
+    choose("Apply");
+    browser.awaitText(".toast", "Reverted");
+  }
+
+  @Test
+  void createsServiceAndLoadsPolicyWithKeyboardOnly() throws Exception {
+    open("alice", alicesToken);
+    choose("New service");
+    browser.await("document.querySelector('summary')");
+    choose("web Apache at a virtual address");
+    for (String value : List.of("10.0.0.77", "", "", "", "", "shop")) {
+      browser.press("Tab", TAB);
+      browser.call("Input.insertText", Map.of("text", value));
+    }
+    browser.press("Enter", ENTER);
+    browser.await("document.querySelector('dialog .steps li')");
+    choose("Apply");
+    browser.awaitText(".toast", "Configured shop");
+
+    choose("Policies");
+    browser.await("document.querySelector('.rule')");
+    choose("Load …");
+    browser.await("document.querySelector('dialog .steps li')");
+    choose("Apply");
+    browser.awaitText(".toast", "Loaded site.drl");
   }
 
   @Test
@@ -556,14 +567,14 @@ class ConsoleTest extends HttpsTest {
     assertEquals(List.of(new Command.ConfirmChange()), cluster.receivedCommands);
   }
 
-  /** Configures a cluster of 64 nodes with 1000 resources. */
-  static void beginLargeCluster(HttpsTest test) throws Exception {
+  /** Configures a cluster with 1000 resources. */
+  static void beginLargeCluster(HttpsTest test, int nodeCount) throws Exception {
     StringBuilder text = new StringBuilder("property stonith-enabled=false\n");
-    List<String> nodes = IntStream.rangeClosed(1, 64).mapToObj(i -> "n" + i).toList();
+    List<String> nodes = IntStream.rangeClosed(1, nodeCount).mapToObj(i -> "n" + i).toList();
     nodes.forEach(node -> text.append("node ").append(node).append('\n'));
     for (int i = 1; i <= 1000; i++) {
       text.append("primitive r%d ocf:heartbeat:Dummy op monitor interval=10s\n".formatted(i));
-      text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % 64 + 1));
+      text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % nodeCount + 1));
     }
     test.cluster.begin(Files.writeString(test.directory.resolve("large.crm"), text), nodes);
   }
@@ -571,7 +582,7 @@ class ConsoleTest extends HttpsTest {
   @Test
   @Tag("long")
   void showsEveryResourceOfLargeCluster() throws Exception {
-    beginLargeCluster(this);
+    beginLargeCluster(this, 64);
     open("alice", alicesToken);
     browser.await("document.querySelectorAll('.chip').length === 1000");
   }
