@@ -29,6 +29,13 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- The lab tests of the console use its browser driver. -->
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-node</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

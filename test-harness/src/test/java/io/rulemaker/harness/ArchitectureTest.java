@@ -152,6 +152,7 @@ class ArchitectureTest {
     product =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(place -> !place.contains("-tests.jar"))
             .withImportOption(place -> !place.contains(GENERATED_FROM_RULES))
             .importPackages("io.rulemaker");
   }
