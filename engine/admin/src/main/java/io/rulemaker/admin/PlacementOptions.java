@@ -31,11 +31,16 @@ public record PlacementOptions(
   private static final int TRIAL_BUDGET = 200_000;
 
   static PlacementOptions of(
-      Element cib, Explainer explainer, Resource resource, ResourceExplanation placement) {
+      Element cib,
+      Explainer explainer,
+      Resource resource,
+      ResourceExplanation placement,
+      boolean withoutTrials) {
     Cluster cluster = explainer.decision().cluster();
     List<Node> nodes =
         cluster.nodes.stream().filter(node -> node.online() && !node.standby()).toList();
-    int trials = 1 + TRIAL_BUDGET / Math.max(1, nodes.size() * cluster.primitives().size());
+    int cost = Math.max(1, nodes.size() * cluster.primitives().size());
+    int trials = withoutTrials ? 0 : 1 + TRIAL_BUDGET / cost;
     List<String> targets =
         nodes.stream()
             .filter(node -> !explainer.on(resource, node).runs())

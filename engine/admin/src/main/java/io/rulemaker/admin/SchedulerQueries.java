@@ -80,17 +80,23 @@ public final class SchedulerQueries {
   public record Rule(String name, Set<String> conclusions) {}
 
   public Explanation explain(String id) {
-    return analyzer.run(new Explain(connection.state(), id));
+    return explain(id, /* brief= */ false);
   }
 
-  private record Explain(Reply.State state, String id) implements Analysis<Explanation> {
+  /** Explains a resource. If {@code brief}, it tries no moves, which is slow in a large cluster. */
+  public Explanation explain(String id, boolean brief) {
+    return analyzer.run(new Explain(connection.state(), id, brief));
+  }
+
+  private record Explain(Reply.State state, String id, boolean brief)
+      implements Analysis<Explanation> {
     @Override
     public Explanation run() {
-      return explain(state, id);
+      return explain(state, id, brief);
     }
   }
 
-  private static Explanation explain(Reply.State state, String id) {
+  private static Explanation explain(Reply.State state, String id, boolean brief) {
     Element cib = Cibs.upgraded(state.cib());
     PolicySet policies = EffectivePolicies.of(state.policies());
     Explainer explainer =
@@ -111,7 +117,7 @@ public final class SchedulerQueries {
         obstacles,
         Relation.of(cluster, resource),
         Suggestion.find(cluster, resource, null).lines(),
-        PlacementOptions.of(cib, explainer, resource, placement),
+        PlacementOptions.of(cib, explainer, resource, placement, brief),
         followed(explainer, resource, placement));
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.controller.Event;
@@ -56,9 +57,9 @@ class ConsoleBenchmark extends CommandsHttpsTest {
     }
   }
 
-  /** Measures each page with 1,000 resources on 16 nodes, and how soon a failover is shown. */
+  /** Measures each page with 1,000 resources on 16 nodes. */
   @Test
-  void measuresEveryPageAndFailover() throws Exception {
+  void measuresEveryPage() throws Exception {
     cluster.carriesOut = true;
     ConsoleTest.beginLargeCluster(this, 16);
     cluster.account = lossOfANode();
@@ -71,12 +72,23 @@ class ConsoleBenchmark extends CommandsHttpsTest {
     pages.put("timeline", ".lanes");
     pages.put("policies", ".rule");
     pages.put("recipes", "main details");
-    pages.put("node/n2", "dialog dl");
-    pages.put("resource/r77", ".why");
     try (Browser browser = new Browser(directory.resolve("profile"))) {
       for (Map.Entry<String, String> page : pages.entrySet()) {
         String shown = "document.querySelector('" + page.getValue() + "')";
         printMedian("#/" + page.getKey(), () -> openMs(browser, page.getKey(), shown));
+      }
+    }
+  }
+
+  /** Measures the dialogs of that cluster, and how soon a failover is shown. */
+  @Test
+  void measuresDialogsAndFailover() throws Exception {
+    cluster.carriesOut = true;
+    ConsoleTest.beginLargeCluster(this, 16);
+    try (Browser browser = new Browser(directory.resolve("profile"))) {
+      String actions = "document.querySelector('dialog .command')";
+      for (String dialog : List.of("node/n2", "resource/r77")) {
+        printMedian("#/" + dialog, () -> openMs(browser, dialog, actions));
       }
       openMs(browser, "document.querySelector('.chip')");
       Iterator<String> victims = List.copyOf(cluster.members).listIterator(1);
@@ -99,7 +111,10 @@ class ConsoleBenchmark extends CommandsHttpsTest {
 
   /** Returns the time from when the member reports a failover until the page has drawn it. */
   private long failoverMs(Browser browser, String node) throws Exception {
-    cluster.losePower(node);
+    FakeCluster after = new FakeCluster();
+    after.cib = cluster.cib.copy();
+    after.losePower(node);
+    cluster.cib = after.cib;
     cluster.members(cluster.members.stream().filter(each -> !each.equals(node)).toList());
     long begin = System.nanoTime();
     browser.await(

@@ -577,6 +577,7 @@ class ConsoleTest extends CommandsHttpsTest {
       text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % nodeCount + 1));
     }
     test.cluster.begin(Files.writeString(test.directory.resolve("large.crm"), text), nodes);
+    test.cluster.members(nodes);
   }
 
   @Test
@@ -585,6 +586,8 @@ class ConsoleTest extends CommandsHttpsTest {
     beginLargeCluster(this, 64);
     open("alice", alicesToken);
     browser.await("document.querySelectorAll('.chip').length === 1000");
+    browser.click(".chip", "r77");
+    browser.awaitText("dialog .command", "Move to");
   }
 
   @Test

@@ -60,7 +60,7 @@ record HttpsApi(
     router.get(V1 + "/openapi.json", VIEWER, HttpsApi::openApi);
     router.get(
         V1 + "/events", VIEWER, new StatusStream(this::visibleState, router::isStillAuthenticated));
-    query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
+    router.get(V1 + "/resources/{resource}/explanation", VIEWER, this::explain, "brief");
     Forecasts forecasts = new Forecasts();
     query(
         router, V1 + "/resilience", VIEWER, http -> forecasts.await(scheduler(http).resilience()));
@@ -148,8 +148,8 @@ record HttpsApi(
     http.sendJson(comparison.putPOJO("warnings", policies.warnings(candidates)));
   }
 
-  private SchedulerQueries.Explanation explain(Exchange http) {
-    return scheduler(http).explain(http.pathParameter("resource"));
+  private void explain(Exchange http) throws IOException {
+    http.sendJson(scheduler(http).explain(http.pathParameter("resource"), http.flag("brief")));
   }
 
   /** Converts a message from an external system to node attributes. */

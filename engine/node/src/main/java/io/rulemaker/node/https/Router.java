@@ -77,8 +77,9 @@ final class Router extends Handler.Abstract {
     this.authentication = authentication;
   }
 
-  void get(String path, UserRole role, Endpoint endpoint) {
-    routes.put(new UriTemplatePathSpec(path), new Route("GET", path, role, endpoint, List.of()));
+  void get(String path, UserRole role, Endpoint endpoint, String... flags) {
+    routes.put(
+        new UriTemplatePathSpec(path), new Route("GET", path, role, endpoint, List.of(flags)));
   }
 
   void post(String path, UserRole role, Endpoint endpoint, String... flags) {

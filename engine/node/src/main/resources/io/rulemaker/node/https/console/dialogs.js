@@ -12,7 +12,7 @@ import {t} from './messages.js';
 
 /** How each dialog is rendered and which data it loads, by the first segment of the route. */
 export const dialogs = {
-  resource: {draw: resourceDialog, load: id => get(`/resources/${encodeURIComponent(id)}/explanation`)},
+  resource: {draw: resourceDialog, load: loadExplanation, isPartial: ({brief}) => brief},
   node: {draw: nodeDialog, load: loadNode, isPartial: ({analysis}) => analysis && !analysis.report},
   ticket: {draw: ticketDialog, load: async () => null},
   failure: {draw: failureDialog, load: loadForecast, isPartial: ({report}) => !report},
@@ -54,7 +54,7 @@ export class Dialog extends Component {
           onApplied: done => this.leave({done}), onCancel: () => update({proposal: null}),
         })
         : h(Live, {
-          key: dialog.join('/'), revision: state.status, load: () => dialogs[dialog[0]].load(dialog[1], state),
+          key: dialog.join('/'), revision: state.status, load: before => dialogs[dialog[0]].load(dialog[1], state, before),
           isPartial: dialogs[dialog[0]].isPartial,
           // While the member does not respond, all that the dialog would show is unknown.
           draw: (data, error) => !state.connected ? h('h1', {}, dialog[1], h('small', {}, t('unknown'))) : [
@@ -69,6 +69,15 @@ export class Dialog extends Component {
 /** Renders the actions that apply. Each is [condition, label, ...command]. */
 const actions = (state, ...all) => h('nav', {'aria-label': t('actions')},
   all.map(([applies, label, ...command]) => applies && commandButton(state, t(label), ...command)));
+
+/** From this product of nodes and resources, finding the targets of a move takes noticeable time. */
+const LARGE_CLUSTER = 2000;
+
+/** In a large cluster, the explanation comes first, and the buttons for a move follow. */
+async function loadExplanation(id, {status: {nodes, resources}}, before) {
+  const brief = !before && nodes.length * resources.flatMap(primitives).length >= LARGE_CLUSTER;
+  return {...await get(`/resources/${encodeURIComponent(id)}/explanation?brief=${brief}`), brief};
+}
 
 function resourceDialog(id, state, data, error) {
   // The explanation of a cloned primitive is that of its clone.

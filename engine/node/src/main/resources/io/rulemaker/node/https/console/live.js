@@ -15,9 +15,9 @@ const REPEAT_MS = 10000;
 const SLOW_MS = 2000;
 
 /**
- * Renders `draw(data, error)`, where `load` returns a promise of the data. It loads again whenever
- * `revision` changes, and while `isPartial(data)`, with one request at a time. Use a `key` to start
- * over for another query.
+ * Renders `draw(data, error)`, where `load(previous)` returns a promise of the data. It loads again
+ * whenever `revision` changes, and while `isPartial(data)`, with one request at a time. Use a
+ * `key` to start over for another query.
  */
 export class Live extends Component {
   componentDidMount() {
@@ -42,7 +42,7 @@ export class Live extends Component {
     Object.assign(this, {busy: true, due: false, loaded: revision});
     const begin = performance.now();
     this.after(SLOW_MS, () => this.setState({slow: true}));
-    const result = await load().then(data => ({data, error: ''}), error => ({data: null, error: error.message}));
+    const result = await load(this.state.data).then(data => ({data, error: ''}), error => ({data: null, error: error.message}));
     this.setState({...result, slow: false});
     const repeatMs = result.data && isPartial?.(result.data) ? 0
       : Math.max(changed ? FOLLOW_UP_MS : REPEAT_MS, 10 * (performance.now() - begin));
