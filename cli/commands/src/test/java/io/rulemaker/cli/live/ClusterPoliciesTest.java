@@ -305,7 +305,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   void tryAndLoadWarnIfFailureIsNoLongerSurvived() throws IOException {
     ok("property", "set", "no-quorum-policy=ignore");
     ok("policy", "try", file.toString());
-    assertEquals("", errors);
+    assertTrue(errors.matches("rulemaker: warning: .*no resource 'new'.*\n"), errors);
     Files.writeString(file, NEVER_ON_N1.replace("\"new\"", "\"web\"").replace("\"n1\"", "\"\""));
     ok("policy", "try", file.toString());
     assertTrue(errors.contains("apache, vip would not run"), errors);

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in a browser that forecasts, previews and typed commands agree with the command line. */
 @Timeout(180)
@@ -165,20 +167,24 @@ class ConsoleAnswersTest extends CommandsHttpsTest {
     assertEquals(List.of(), cluster.receivedCommands);
   }
 
-  @Test
-  void explanationOfAGroupMemberShowsTheScoresThatItsSentenceCompares() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"group g a b", "primitive c lsb:c\ngroup g a c b", "colocation c inf: b a"})
+  void explanationOfAFollowerShowsTheScoresThatItsSentenceCompares(String tie) throws Exception {
     configure(
         """
         primitive a lsb:a
         primitive b lsb:b
-        group g a b
-        location first g 12: n1
-        location second g 5: n2
-        """);
+        location first a 12: n1
+        location second a 5: n2
+        """
+            + tie);
 
     open("resource/b");
 
-    browser.awaitText("dialog p", "12 is higher than 5");
+    browser.await("document.querySelector('.why')");
+    String sentence = browser.value("document.querySelector('dialog p').innerText").asText();
+    assertTrue(sentence.contains("12 is higher than 5"), sentence);
     assertEquals(
         "12,5,0",
         browser

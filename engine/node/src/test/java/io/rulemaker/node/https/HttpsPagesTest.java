@@ -308,7 +308,7 @@ class HttpsPagesTest extends HttpsTest {
   @Test
   void rejectsUnknownQueryParameterOnEveryGetRoute() throws Exception {
     Router router = new Router(null);
-    new HttpsApi("n1", null, null, null, null, null, null).addRoutes(router);
+    new HttpsApi("n1", null, null, null, null, null, null, null).addRoutes(router);
     for (Router.Route route : router.routes()) {
       if (route.method().equals("GET")) {
         String path = route.path().replaceAll("\\{\\w+}", "vip") + "?node=n1";
