@@ -12,13 +12,13 @@ import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
-import io.rulemaker.membership.Reply;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,8 +40,9 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
   public void run(ChangeContext context) throws EditException {
     context.edit(
         (edit, state) -> {
-          check(context, state);
-          load(edit, state.cib(), values);
+          Element cib = Objects.requireNonNull(state.cib());
+          check(context, cib, state.node());
+          load(edit, cib, values);
           return "Configured " + values.get(Recipe.NAME);
         });
   }
@@ -52,8 +53,7 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     return edit.result();
   }
 
-  private void check(ChangeContext context, Reply.State state) throws EditException {
-    Element cib = state.cib();
+  private void check(ChangeContext context, Element cib, String node) throws EditException {
     Map<String, String> problems = new LinkedHashMap<>();
     Element result;
     try {
@@ -72,7 +72,7 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     }
     boolean taken = !problems.isEmpty();
     if (context.connection().isOnThisMachine() && !context.connection().isOffline()) {
-      Map<String, String> missing = missing(added(Cibs.configuration(cib), result), state.node());
+      Map<String, String> missing = missing(added(Cibs.configuration(cib), result), node);
       if (context.options().force()) {
         missing.values().forEach(problem -> context.warn("warning: " + problem));
       } else {
