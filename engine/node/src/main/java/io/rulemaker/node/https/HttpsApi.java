@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
@@ -25,6 +26,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.integration.MessageInbox;
+import io.rulemaker.node.tools.CommandParser;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
@@ -42,7 +44,8 @@ record HttpsApi(
     StateCache cache,
     LongSupplier certificateExpiresAtMs,
     Supplier<List<QueueStatistics>> queues,
-    MessageInbox inbox) {
+    MessageInbox inbox,
+    CommandParser commands) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -57,8 +60,15 @@ record HttpsApi(
     router.get(V1 + "/openapi.json", VIEWER, HttpsApi::openApi);
     router.get(
         V1 + "/events", VIEWER, new StatusStream(this::visibleState, router::isStillAuthenticated));
-    query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
-    query(router, V1 + "/resilience", VIEWER, http -> scheduler(http).resilience());
+    router.get(V1 + "/resources/{resource}/explanation", VIEWER, this::explain, "brief");
+    Forecasts forecasts = new Forecasts();
+    query(
+        router, V1 + "/resilience", VIEWER, http -> forecasts.await(scheduler(http).resilience()));
+    query(
+        router,
+        V1 + "/resilience/progress",
+        VIEWER,
+        http -> forecasts.poll(scheduler(http).resilience()));
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(
@@ -76,7 +86,10 @@ record HttpsApi(
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);
     query(router, V1 + "/policies", VIEWER, http -> scheduler(http).conclusions());
     router.post(V1 + "/policies/compare", OPERATOR, this::comparePolicies);
-    new ChangeRoutes(router, this::admin).addAll();
+    ChangeRoutes changes = new ChangeRoutes(router, this::admin);
+    changes.addAll();
+    changes.addCommandLine(
+        (line, user) -> commands.parse(line, connection(user), user.caller(), analyzer));
   }
 
   /** Adds a GET route that responds with the result of a query as JSON. */
@@ -130,11 +143,13 @@ record HttpsApi(
 
   private void comparePolicies(Exchange http) throws IOException {
     List<PolicySource> candidates = http.readJson(ChangeRoutes.Policies.class).sources();
-    http.sendJson(admin(http.user()).policies().compare(candidates, null));
+    PolicyQueries policies = admin(http.user()).policies();
+    ObjectNode comparison = Exchange.JSON.valueToTree(policies.compare(candidates, null));
+    http.sendJson(comparison.putPOJO("warnings", policies.warnings(candidates)));
   }
 
-  private SchedulerQueries.Explanation explain(Exchange http) {
-    return scheduler(http).explain(http.pathParameter("resource"));
+  private void explain(Exchange http) throws IOException {
+    http.sendJson(scheduler(http).explain(http.pathParameter("resource"), http.flag("brief")));
   }
 
   /** Converts a message from an external system to node attributes. */
