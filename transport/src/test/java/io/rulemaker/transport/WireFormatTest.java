@@ -157,6 +157,8 @@ class WireFormatTest {
         new Reply.Chunk("YQ==", true),
         new Command.GetWatchdog("web1"),
         new Reply.WatchdogStatus(true, 5000, 6000, 12000, "", List.of("it is a virtual machine")),
+        new Command.FindMissing("web1", List.of("systemd:app"), List.of("/bin/app")),
+        new Reply.Missing(List.of("systemd:app"), List.of("/bin/app")),
         new Command.OnBehalfOf("alice", List.of("ops"), new Command.ConfirmDown("web1")),
         new Command.GetRecording(129, 7, true),
         new Command.GetVersions("0.7"),

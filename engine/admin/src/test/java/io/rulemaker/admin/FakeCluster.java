@@ -95,6 +95,10 @@ public final class FakeCluster implements LiveConnection {
   public boolean quorate = true;
   public boolean settled = true;
   public boolean onThisMachine;
+
+  /** The other member on which nothing is installed; empty if there is none. */
+  public String emptyHost = "";
+
   public String leader = "n1";
 
   public static final String DOCUMENT =
@@ -250,6 +254,11 @@ public final class FakeCluster implements LiveConnection {
 
   @Override
   public Reply ask(Command command) {
+    if (command instanceof Command.FindMissing cmd) {
+      return cmd.node().equals(emptyHost)
+          ? new Reply.Missing(cmd.agents(), cmd.files())
+          : new Reply.Missing(List.of(), List.of());
+    }
     if (command instanceof Command.GetWatchdog cmd) {
       return Reply.WatchdogStatus.disarmed("", watchdogRisks.getOrDefault(cmd.node(), List.of()));
     }

@@ -442,6 +442,18 @@ public sealed interface Command extends Message {
   }
 
   /**
+   * Asks which agents and files a member lacks. The receiving service forwards the command to that
+   * member; the response is {@link Reply.Missing}.
+   */
+  record FindMissing(String node, List<String> agents, List<String> files) implements Command {
+    public FindMissing {
+      Require.name(node, "node");
+      agents = List.copyOf(Require.present(agents, "agents"));
+      files = List.copyOf(Require.present(files, "files"));
+    }
+  }
+
+  /**
    * Requests the recorded steps of the leader's controller; the response is {@link Reply.Recorded}.
    * A client builds a recording by polling with the position from the previous response.
    *

@@ -273,6 +273,14 @@ public sealed interface Reply extends Message {
     }
   }
 
+  /** The agents and files of a {@link Command.FindMissing} that are not installed. */
+  record Missing(List<String> agents, List<String> files) implements Reply {
+    public Missing {
+      agents = List.copyOf(Require.present(agents, "agents"));
+      files = List.copyOf(Require.present(files, "files"));
+    }
+  }
+
   /**
    * The state of a member's watchdog.
    *

@@ -178,6 +178,7 @@ class AccessTest {
     commands.put("enable a policy: ", new Command.EnablePolicy("site.drl"));
     commands.put("collect diagnostics: ", new Command.GetDiagnostics("c", 0, 1, 0));
     commands.put("check a watchdog: ", new Command.GetWatchdog("c"));
+    commands.put("find missing agents: ", new Command.FindMissing("c", List.of(), List.of()));
     commands.put("record: ", new Command.GetRecording(0, 0, false));
     commands.put("history: ", new Command.GetVersions(null));
     commands.put("list incidents: ", new Command.GetIncidents(null));

@@ -78,6 +78,8 @@ class OperatorCoverageTest {
           READS_FILES,
           "GetDiagnostics",
           READS_FILES,
+          "FindMissing",
+          READS_FILES,
           "GetWatchdog",
           READS_FILES);
 

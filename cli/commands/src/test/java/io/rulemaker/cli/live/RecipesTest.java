@@ -172,6 +172,30 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   @Test
+  void namesAnotherMemberThatLacksAgentOrProgram() throws IOException {
+    cluster.onThisMachine = true;
+    cluster.emptyHost = "n2";
+    String own =
+        Files.writeString(
+                directory.resolve("own.yml"),
+                """
+                title: Ours
+                parameters:
+                  name: {about: id, is: name}
+                  program: {about: executable, is: installed, default: /bin/sh}
+                configuration: primitive {name} ocf:nobody:absent params binary={program}
+                """)
+            .toString();
+
+    String why = refused(78, "recipe", "apply", own, "name=ours", "--yes");
+
+    assertTrue(why.contains("'/bin/sh' is not installed on n2."), why);
+    assertTrue(why.contains("'ocf:nobody:absent' is not installed on n1, n2."), why);
+    ok("configure", "primitive", "typed", "ocf:nobody:absent");
+    assertTrue(errors.contains("agent 'ocf:nobody:absent' is not installed on n2"), errors);
+  }
+
+  @Test
   void appliesCustomRecipeFile() throws IOException {
     Path own = directory.resolve("own.yml");
     Files.writeString(

@@ -316,6 +316,9 @@ public final class ChangeContext {
             ? InstalledAgents::confined
             : InstalledAgents::standard;
     validator.validate(configuration, thorough, connection.isOnThisMachine() ? agents : null);
+    if (thorough && connection.isOnThisMachine() && !connection.isOffline()) {
+      validator.checkOtherMembers(connection, configuration);
+    }
     if (checksSchema) {
       validator.checkSchema(configuration);
     }

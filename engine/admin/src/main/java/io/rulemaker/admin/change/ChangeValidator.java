@@ -4,12 +4,14 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATIO
 
 import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.agent.MissingSoftware;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.TrialDecision;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.analysis.verify.IntermediateStates;
 import io.rulemaker.cib.Element;
@@ -191,5 +193,19 @@ record ChangeValidator(
     return INVALID_CONFIGURATION.exception(
         "Validation failed, nothing was changed: %s; use --force to apply the change anyway",
         problem);
+  }
+
+  /** Warns about the agents of new resources that another member lacks. */
+  void checkOtherMembers(LiveConnection connection, Element configuration) {
+    List<String> agents =
+        MissingSoftware.agentsAdded(Cibs.configuration(state.cib()), configuration);
+    String message =
+        "warning: agent '%s' is not installed on %s (install it on every node that may run the resource)";
+    MissingSoftware.onOtherMembers(connection, state, agents, List.of(), unchecked -> {})
+        .forEach(
+            (member, missing) ->
+                missing
+                    .agents()
+                    .forEach(agent -> warnings.accept(message.formatted(agent, member))));
   }
 }

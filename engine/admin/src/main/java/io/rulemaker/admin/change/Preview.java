@@ -74,6 +74,7 @@ final class Preview implements LiveConnection {
     if (command instanceof Command.GetVersions
         || command instanceof Command.GetDiagnostics
         || command instanceof Command.GetWatchdog
+        || command instanceof Command.FindMissing
         || command instanceof Command.GetIncidents
         || command instanceof Command.GetRecording) {
       return live.ask(command);

@@ -3,28 +3,29 @@ package io.rulemaker.admin.recipe;
 import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
-import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.agent.MissingSoftware;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
-import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
-import java.nio.file.Path;
+import io.rulemaker.membership.Command.FindMissing;
+import io.rulemaker.membership.Reply;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Applies a recipe. It first reports all that would fail, each problem with its parameter: a name
- * that is taken, and the agents and programs that the contacted member lacks.
+ * that is taken, and the agents and programs that a connected member lacks.
  *
  * @param values the values of all parameters, as returned by {@link Recipe#values}
  */
@@ -41,7 +42,7 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     context.edit(
         (edit, state) -> {
           Element cib = Objects.requireNonNull(state.cib());
-          check(context, cib, state.node());
+          check(context, cib, state);
           load(edit, cib, values);
           return "Configured " + values.get(Recipe.NAME);
         });
@@ -53,7 +54,7 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     return edit.result();
   }
 
-  private void check(ChangeContext context, Element cib, String node) throws EditException {
+  private void check(ChangeContext context, Element cib, Reply.State state) throws EditException {
     Map<String, String> problems = new LinkedHashMap<>();
     Element result;
     try {
@@ -72,7 +73,8 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     }
     boolean taken = !problems.isEmpty();
     if (context.connection().isOnThisMachine() && !context.connection().isOffline()) {
-      Map<String, String> missing = missing(added(Cibs.configuration(cib), result), node);
+      Map<String, String> missing =
+          missing(context, state, MissingSoftware.agentsAdded(Cibs.configuration(cib), result));
       if (context.options().force()) {
         missing.values().forEach(problem -> context.warn("warning: " + problem));
       } else {
@@ -88,39 +90,54 @@ public record RecipeChange(Recipe recipe, Map<String, String> values) implements
     }
   }
 
-  private static List<AgentUse> added(Element before, Element after) {
-    Set<AgentUse> existing = new HashSet<>(AgentUse.of(before));
-    return AgentUse.of(after).stream().filter(use -> !existing.contains(use)).toList();
+  /** Returns a message for each parameter whose agent or program a member lacks. */
+  private Map<String, String> missing(
+      ChangeContext context, Reply.State state, List<String> agents) {
+    Map<String, String> files = new LinkedHashMap<>();
+    recipe
+        .parameters()
+        .forEach(
+            (name, parameter) -> {
+              String value = values.getOrDefault(name, "");
+              if (parameter.kind() == ParameterType.INSTALLED && !value.isEmpty()) {
+                files.put(name, value);
+              }
+            });
+    List<String> paths = List.copyOf(files.values());
+    Map<String, Reply.Missing> members =
+        new TreeMap<>(
+            MissingSoftware.onOtherMembers(
+                context.connection(), state, agents, paths, context::warn));
+    members.put(
+        state.node(), MissingSoftware.onThisMachine(new FindMissing(state.node(), agents, paths)));
+    Map<String, String> problems = new LinkedHashMap<>();
+    for (String agent : agents) {
+      problem("The agent", agent, members, Reply.Missing::agents)
+          .ifPresent(
+              text ->
+                  problems.merge(
+                      parameterWith(agent), text, (first, second) -> first + " " + second));
+    }
+    files.forEach(
+        (name, file) ->
+            problem("The file", file, members, Reply.Missing::files)
+                .ifPresent(text -> problems.put(name, text)));
+    return problems;
   }
 
-  /** Returns a message for each parameter whose agent or program this machine lacks. */
-  private Map<String, String> missing(List<AgentUse> uses, String node) {
-    String message = "%s '%s' is not installed on %s. Install it on every node.";
-    Map<String, String> problems = new LinkedHashMap<>();
-    try (InstalledAgents installed = InstalledAgents.standard()) {
-      uses.stream()
-          .map(AgentUse::agent)
-          .distinct()
-          .filter(agent -> !agent.isRemoteConnection() && installed.lacksAgentOrUnit(agent))
-          .forEach(
-              agent ->
-                  problems.merge(
-                      parameterWith(agent.toString()),
-                      message.formatted("The agent", agent, node),
-                      (first, second) -> first + " " + second));
-      recipe
-          .parameters()
-          .forEach(
-              (name, parameter) -> {
-                String value = values.getOrDefault(name, "");
-                if (parameter.kind() == ParameterType.INSTALLED
-                    && !value.isEmpty()
-                    && installed.lacksFile(Path.of(value))) {
-                  problems.put(name, message.formatted("The file", value, node));
-                }
-              });
-    }
-    return problems;
+  private static Optional<String> problem(
+      String kind,
+      String name,
+      Map<String, Reply.Missing> members,
+      Function<Reply.Missing, List<String>> missing) {
+    return members.entrySet().stream()
+        .filter(member -> missing.apply(member.getValue()).contains(name))
+        .map(Map.Entry::getKey)
+        .reduce((first, second) -> first + ", " + second)
+        .map(
+            nodes ->
+                "%s '%s' is not installed on %s. Install it on every node."
+                    .formatted(kind, name, nodes));
   }
 
   private String parameterWith(String agent) {

@@ -114,7 +114,7 @@ public final class EventLogger {
   private static boolean isFailure(OperationRequest request, OperationResult result) {
     return switch (result.status()) {
       case CANCELLED -> false;
-      // A probe only reports the resource's state, so no exit code counts as a failure.
+        // A probe only reports the resource's state, so no exit code counts as a failure.
       case DONE -> !request.probes() && request.isUnexpectedExitCode(result.exitCode());
       default -> true;
     };
@@ -164,6 +164,7 @@ public final class EventLogger {
     } else if (!(command instanceof Command.Query
         || command instanceof Command.GetRecording
         || command instanceof Command.GetWatchdog
+        || command instanceof Command.FindMissing
         || command instanceof Command.GetIncidents)) {
       LOG.info("Command requested{}: {}", by, CommandText.of(command));
     }

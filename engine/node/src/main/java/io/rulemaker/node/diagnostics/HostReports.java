@@ -1,5 +1,6 @@
 package io.rulemaker.node.diagnostics;
 
+import io.rulemaker.admin.agent.MissingSoftware;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;
@@ -7,6 +8,7 @@ import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Command.FindMissing;
 import io.rulemaker.membership.Command.GetDiagnostics;
 import io.rulemaker.membership.Command.GetIncidents;
 import io.rulemaker.membership.Command.GetWatchdog;
@@ -47,7 +49,7 @@ public final class HostReports {
   private static final long FIRST_REQUEST_ID = ForwardIds.LIMIT;
 
   private static final long TIMEOUT_MS = 45_000;
-  private static final long INCIDENTS_TIMEOUT_MS = 3_000;
+  private static final long SHORT_TIMEOUT_MS = 3_000;
 
   private final String node;
   private final Predicate<String> isMember;
@@ -88,15 +90,16 @@ public final class HostReports {
   }
 
   /**
-   * Handles a client's {@link GetDiagnostics} or {@link GetWatchdog} request, forwarding it if the
-   * target is another host.
+   * Handles a client's {@link GetDiagnostics}, {@link GetWatchdog} or {@link FindMissing} request,
+   * forwarding it if the target is another host.
    */
   public void ask(String target, Command request, Consumer<Reply> callback) {
     if (target.equals(node)) {
       reader.execute(() -> callback.accept(answer(request)));
       return;
     }
-    forward(target, request, TIMEOUT_MS, callback);
+    forward(
+        target, request, request instanceof FindMissing ? SHORT_TIMEOUT_MS : TIMEOUT_MS, callback);
   }
 
   /** Sets what answers the other members' requests for incidents. */
@@ -107,7 +110,7 @@ public final class HostReports {
   /** Requests the incidents that another member has recorded. A client waits for the reply. */
   public CompletableFuture<Reply> incidentsOf(String member, GetIncidents request) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
-    forward(member, request, INCIDENTS_TIMEOUT_MS, reply::complete);
+    forward(member, request, SHORT_TIMEOUT_MS, reply::complete);
     return reply;
   }
 
@@ -125,6 +128,7 @@ public final class HostReports {
     if (message instanceof ForwardRequest forwarded
         && (forwarded.command() instanceof GetDiagnostics
             || forwarded.command() instanceof GetIncidents
+            || forwarded.command() instanceof FindMissing
             || forwarded.command() instanceof GetWatchdog)) {
       if (isMember.test(sender)) {
         reader.execute(
@@ -149,6 +153,9 @@ public final class HostReports {
   }
 
   private Reply answer(Command request) {
+    if (request instanceof FindMissing software) {
+      return MemberClient.answer(request, () -> MissingSoftware.onThisMachine(software));
+    }
     if (request instanceof GetIncidents history) {
       return MemberClient.answer(request, () -> incidents.apply(history));
     }

@@ -120,6 +120,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     } else if (command instanceof Command.GetVersions
         || command instanceof Command.GetIncidents
         || command instanceof Command.GetWatchdog
+        || command instanceof Command.FindMissing
         || command instanceof Command.GetDiagnostics) {
       member.ask(
           new Command.Query(),

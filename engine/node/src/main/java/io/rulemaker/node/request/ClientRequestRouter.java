@@ -66,6 +66,8 @@ public record ClientRequestRouter(
       reports.ask(request.node(), request, callback);
     } else if (command instanceof Command.GetWatchdog request) {
       reports.ask(request.node(), request, callback);
+    } else if (command instanceof Command.FindMissing request) {
+      reports.ask(request.node(), request, callback);
     } else if (ConfigurationChangeHandler.handles(command)) {
       new ConfigurationChangeHandler(this::sendToMember, analyses).handle(command, callback);
     } else {

@@ -86,7 +86,10 @@ class ConsoleLabTest {
     browser.fill(FORM + "[name=config]", "/etc/httpd/conf/httpd.conf");
     browser.fill(FORM + "[name=program]", "/usr/sbin/not-installed");
     browser.click(FORM + "button", "Preview");
-    browser.awaitText("label:has([name=program])", "not installed on web1");
+    browser.awaitText("label:has([name=program])", "not installed on web1, web2, web3.");
+    cluster.lab().script("web1", "cp /usr/sbin/apache2 /usr/sbin/not-installed");
+    browser.click(FORM + "button", "Preview");
+    browser.awaitText("label:has([name=program])", "not installed on web2, web3.");
 
     browser.fill(FORM + "[name=program]", "/usr/sbin/apache2");
     browser.click(FORM + "button", "Preview");
