@@ -45,7 +45,7 @@ final class ProjectFiles {
     try {
       return PolicySource.isPolicyFile(file)
           ? ForeignFiles.isPolicy(file)
-          : file.toRealPath().toString().matches(".*\\.ya?ml")
+          : file.toRealPath().toString().matches("(?i).*\\.ya?ml")
               && contentOf(YamlFile.read(file)) != Content.OTHER_YAML;
     } catch (IOException | YamlException e) {
       return false;
@@ -67,7 +67,7 @@ final class ProjectFiles {
                       .getFileName()
                       .toString()
                       .matches(
-                          Files.isDirectory(entry) ? "(?!target$)[^.].*" : "[^.].*\\.(drl|ya?ml)"))
+                          Files.isDirectory(entry) ? "(?!target$)[^.].*" : "[^.].*\\.(drl|(?i:ya?ml))"))
           .sorted()
           .flatMap(entry -> in(entry, visited).stream())
           .toList();

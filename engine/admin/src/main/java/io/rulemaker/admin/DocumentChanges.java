@@ -201,6 +201,7 @@ public final class DocumentChanges {
     return context -> {
       for (ConfigurationSource source : sources) {
         source.upgradeWarnings().forEach(context::warn);
+        source.ignoredCommands().forEach(context::warn);
         if (source.hasConsoleSection()) {
           context.warn(
               "Ignored the console section in "

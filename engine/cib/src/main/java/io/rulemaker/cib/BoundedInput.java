@@ -56,6 +56,10 @@ final class BoundedInput extends FilterInputStream {
     return count;
   }
 
+  /** Leaves the stream open for its owner, although the XML parser closes its input. */
+  @Override
+  public void close() {}
+
   @Override
   public boolean markSupported() {
     return false;

@@ -1,5 +1,6 @@
 package io.rulemaker.cib;
 
+import org.xml.sax.InputSource;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
@@ -64,8 +65,16 @@ public final class CibReader {
 
   /** Reads a document with the given root element, such as {@code transition_graph}. */
   public static Element read(InputStream in, String name, String rootTag) throws CibException {
+    return read(in, name, rootTag, null);
+  }
+
+  /** Reads a document in the given encoding or, if that is null, in the one that it declares. */
+  private static Element read(InputStream in, String name, String rootTag, String encoding)
+      throws CibException {
     try {
-      return new CibParser(name, rootTag).parse(new BoundedInput(decompressed(in)));
+      InputSource source = new InputSource(new BoundedInput(decompressed(in)));
+      source.setEncoding(encoding);
+      return new CibParser(name, rootTag).parse(source);
     } catch (IOException e) {
       throw unreadable(name, e);
     }
@@ -82,7 +91,8 @@ public final class CibReader {
 
   /** Parses a document with the given root element from a string. */
   public static Element parse(String text, String name, String rootTag) throws CibException {
-    return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, rootTag);
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return read(new ByteArrayInputStream(bytes), name, rootTag, "UTF-8");
   }
 
   /** Creates the exception for a file or stream that cannot be read. */

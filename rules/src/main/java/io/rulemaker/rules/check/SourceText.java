@@ -1,5 +1,6 @@
 package io.rulemaker.rules.check;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -36,6 +37,10 @@ final class SourceText {
 
   /** Typographic quotes that word processors substitute for plain ones. */
   private static final String TYPOGRAPHIC_QUOTES = "“”„‘’‚«»`´";
+
+  /** Typographic operators, and their spelling in a policy. */
+  private static final Map<Character, String> OPERATORS =
+      Map.of('≥', ">=", '≤', "<=", '≠', "!=", '−', "-", '×', "*", '÷', "/");
 
   /** A word, literal or symbol. The token after the last one has an empty text. */
   record Token(String text, int offset, int line) {
@@ -83,11 +88,16 @@ final class SourceText {
   }
 
   private void rejectDisguises() {
+    if (text.indexOf('\0') >= 0) {
+      throw new Mistake(
+          line(text.indexOf('\0')),
+          "character 'U+0000' is not text; remove it or, if the file is UTF-16, save it as UTF-8");
+    }
     Matcher character = MISLEADING_CHARACTER.matcher(text);
     if (character.find()) {
       throw new Mistake(
           line(character.start()),
-          "character '%s' can make the displayed text differ from the executed code; remove it",
+          "character %s can make the displayed text differ from the executed code; remove it",
           shown(text.charAt(character.start())));
     }
     Matcher escape = ASCII_ESCAPE.matcher(text);
@@ -109,6 +119,12 @@ final class SourceText {
             line(at),
             "text blocks (\"\"\") are not supported;"
                 + " write each line as a \"string\", and join them with +");
+      }
+      if (text.startsWith("```", at) || text.startsWith("~~~", at)) {
+        throw new Mistake(line(at), "unexpected Markdown code fence; remove this line");
+      }
+      if (text.charAt(at) == '`') {
+        throw invalidCharacter(at); // The lexer would fail while it reports this character.
       }
       CommonToken next = (CommonToken) lexer.nextToken();
       if (!lexer.getErrors().isEmpty() || next.getStartIndex() != at) {
@@ -151,15 +167,24 @@ final class SourceText {
           : new Mistake(
               line(at), "unterminated string %s; close it with %s on the same line", rest, c);
     }
-    String remedy =
-        TYPOGRAPHIC_QUOTES.indexOf(c) >= 0
-            ? "use plain double quotes (\") around strings"
-            : "strings must be quoted";
-    return new Mistake(line(at), "unexpected character '%s'; %s", shown(c), remedy);
+    return new Mistake(line(at), "unexpected character %s; %s", shown(c), remedyFor(c));
+  }
+
+  private static String remedyFor(char c) {
+    if (TYPOGRAPHIC_QUOTES.indexOf(c) >= 0) {
+      return "use plain double quotes (\") around strings";
+    } else if (Character.isSpaceChar(c)) {
+      return "replace it with a plain space";
+    } else if (Character.getType(c) == Character.DASH_PUNCTUATION) {
+      return "write -";
+    }
+    return OPERATORS.containsKey(c) ? "write " + OPERATORS.get(c) : "strings must be quoted";
   }
 
   private static String shown(char c) {
-    return c > ' ' && c < 127 ? String.valueOf(c) : "U+%04X".formatted((int) c);
+    return c > ' ' && c < 127
+        ? "'" + c + "'"
+        : "'U+%04X' (%s)".formatted((int) c, Character.getName(c));
   }
 
   String text() {

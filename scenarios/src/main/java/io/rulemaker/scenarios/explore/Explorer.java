@@ -204,7 +204,7 @@ public final class Explorer {
         new Shrinker(space.faults(), fewer -> reproduce(fewer, expected)).shrink(run.steps());
     String actual = runOf(steps).on(scenario, policies).failure().orElseThrow().actual();
     List<String> lines = new ArrayList<>();
-    steps.forEach(step -> lines.add(YamlTree.block(step, "").stripTrailing()));
+    steps.forEach(step -> lines.add(YamlTree.block(step).stripTrailing()));
     String text =
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);

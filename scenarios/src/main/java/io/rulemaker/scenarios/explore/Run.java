@@ -73,7 +73,7 @@ final class Run implements ReplayListener {
 
   private static Step parse(ObjectNode step, int line) {
     try {
-      return ScenarioReader.bindStep(new YamlFile("step", YamlTree.block(step, "")), line);
+      return ScenarioReader.bindStep(new YamlFile("step", YamlTree.block(step)), line);
     } catch (YamlException e) {
       throw new IllegalStateException("Generated an invalid step: " + step, e);
     }

@@ -1,5 +1,9 @@
 package io.rulemaker.scenarios.policy;
 
+import java.lang.reflect.Type;
+import java.time.Duration;
+import io.rulemaker.common.yaml.WrittenDuration;
+import io.rulemaker.common.yaml.YamlTree;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -57,9 +61,7 @@ public final class PolicyTestFile {
   private record Case(
       String name,
       String time,
-      List<JsonNode> given,
-      List<JsonNode> expect,
-      List<JsonNode> never) {}
+      List<YamlTree> given, List<YamlTree> expect, List<YamlTree> never) {}
 
   /** Reads a test file. On failure, the exception message is a single line for the user. */
   public PolicyTestFile(Path file) throws YamlException {
@@ -101,14 +103,14 @@ public final class PolicyTestFile {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < test.expect().size(); i++) {
-      Wanted wanted = wanted(at + "/expect/" + i, test.expect().get(i));
+      Wanted wanted = wanted(at + "/expect/" + i, test.expect().get(i).root());
       List<?> concluded = conclusions.of(wanted.type());
       if (concluded.stream().noneMatch(wanted::matches)) {
         failures.add("expected " + wanted + ", concluded " + concluded);
       }
     }
     for (int i = 0; i < test.never().size(); i++) {
-      Wanted never = wanted(at + "/never/" + i, test.never().get(i));
+      Wanted never = wanted(at + "/never/" + i, test.never().get(i).root());
       List<?> concluded = conclusions.of(never.type()).stream().filter(never::matches).toList();
       if (!concluded.isEmpty()) {
         failures.add("expected no " + never + ", concluded " + concluded);
@@ -127,23 +129,25 @@ public final class PolicyTestFile {
     }
     Map.Entry<String, JsonNode> entry = onlyEntry(at, item);
     Class<? extends Record> type = conclusionType(at, entry.getKey());
-    Map<String, Class<?>> components = new TreeMap<>();
+    Map<String, Type> components = new TreeMap<>();
     Stream.of(type.getRecordComponents())
-        .forEach(each -> components.put(each.getName(), each.getType()));
+        .forEach(each -> components.put(each.getName(), each.getGenericType()));
     if (type == LocationScore.class) {
       components.putAll(Map.of("node", String.class, "score", int.class));
     }
+    ObjectNode typed = FACTS.createObjectNode();
     for (Map.Entry<String, JsonNode> value : entry.getValue().properties()) {
       if (!components.containsKey(value.getKey())) {
         throw yaml.error(at, YamlFile.unknown("component", value.getKey(), components.keySet()));
       }
       try {
-        FACTS.treeToValue(value.getValue(), components.get(value.getKey()));
+        Object parsed = FACTS.treeToValue(value.getValue(), FACTS.constructType(components.get(value.getKey())));
+        typed.set(value.getKey(), FACTS.valueToTree(parsed));
       } catch (JsonProcessingException e) {
         throw invalidValue(at, entry.getKey(), value.getKey(), value.getValue());
       }
     }
-    return new Wanted(type, entry.getValue());
+    return new Wanted(type, typed);
   }
 
   private YamlException invalidValue(String at, String type, String component, JsonNode value) {
@@ -156,8 +160,8 @@ public final class PolicyTestFile {
   private List<Object> facts(Case test, String at) throws YamlException {
     DecisionTime time = time(test, at);
     List<Object> facts = new ArrayList<>();
-    for (JsonNode given : test.given()) {
-      facts.add(fact(at + "/given/" + facts.size(), given, time.epochSeconds() * 1000));
+    for (YamlTree given : test.given()) {
+      facts.add(fact(at + "/given/" + facts.size(), given.root(), time.epochSeconds() * 1000));
     }
     boolean timed = test.time() != null || facts.stream().anyMatch(ClusterEvent.class::isInstance);
     if (timed && !facts.contains(time)) {
@@ -169,11 +173,11 @@ public final class PolicyTestFile {
   /** Returns the time of a case, from its {@code time} key or its {@code DecisionTime} fact. */
   private DecisionTime time(Case test, String at) throws YamlException {
     for (int i = 0; i < test.given().size(); i++) {
-      if (test.given().get(i).has(DecisionTime.class.getSimpleName())) {
+      if (test.given().get(i).root().has(DecisionTime.class.getSimpleName())) {
         if (test.time() != null) {
           throw yaml.error(at + "/time", "specify either 'time' or a DecisionTime fact, not both");
         }
-        return (DecisionTime) fact(at + "/given/" + i, test.given().get(i), 0);
+        return (DecisionTime) fact(at + "/given/" + i, test.given().get(i).root(), 0);
       }
     }
     try {
@@ -197,7 +201,7 @@ public final class PolicyTestFile {
     if (ago != null && event.has(TIMESTAMP)) {
       throw yaml.error(at, "specify either 'ago' or 'timestamp', not both");
     }
-    long agoMs = ago == null ? 0 : Durations.interval(ago.asText()).orElse(-1);
+    long agoMs = ago == null ? 0 : WrittenDuration.parse(ago.asText()).map(Duration::toMillis).orElse(-1L);
     if (agoMs < 0 || agoMs >= ClusterEvent.RETENTION.toMillis()) {
       throw yaml.error(
           at,

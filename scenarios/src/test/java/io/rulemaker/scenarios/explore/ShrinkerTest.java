@@ -29,7 +29,7 @@ class ShrinkerTest {
 
   private static String text(List<ObjectNode> steps) {
     return steps.stream()
-        .map(step -> YamlTree.block(step, "").strip().replace("\n", " & "))
+        .map(step -> YamlTree.block(step).strip().replace("\n", " & "))
         .collect(Collectors.joining("; "));
   }
 

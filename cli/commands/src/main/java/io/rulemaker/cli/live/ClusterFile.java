@@ -1,5 +1,7 @@
 package io.rulemaker.cli.live;
 
+import java.util.function.Consumer;
+import java.util.Locale;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -14,12 +16,13 @@ public final class ClusterFile {
 
   /** Reads the file, or standard input for {@code -}. Assumes the given status if it has none. */
   public static Element read(Path file, Status defaultStatus) throws CibException {
+    Consumer<String> warnings = Console.standard()::warn;
     if (file.toString().equals("-")) {
       return ClusterReader.read(
-          System.in, "standard input", defaultStatus, InstalledAgents::providersOf);
+          System.in, "standard input", defaultStatus, InstalledAgents::providersOf, warnings);
     }
-    return file.toString().endsWith(".pcs")
-        ? new PcsScript(file, "pcs").run(defaultStatus, Console.standard()::warn)
-        : ClusterReader.read(file, defaultStatus, InstalledAgents::providersOf);
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".pcs")
+        ? new PcsScript(file, "pcs").run(defaultStatus, warnings)
+        : ClusterReader.read(file, defaultStatus, InstalledAgents::providersOf, warnings);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.cib.value.Utf8;
 import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
@@ -33,7 +34,7 @@ final class Editor {
         throw INVALID_INPUT.exception(
             "The editor '%s' exited with code %s. Nothing was changed.", editor, code);
       }
-      return Files.readString(file);
+      return Utf8.read(file);
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot edit a temporary file: %s", e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.cib.value.Utf8;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
@@ -12,7 +13,7 @@ import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.crmsh.Lexer;
+import io.rulemaker.cib.crmsh.Script;
 import io.rulemaker.cib.crmsh.Statement;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.text.ClusterReader;
@@ -86,12 +87,12 @@ record PcsScript(Path script, String pcs) {
   Element run(Status defaultStatus, Consumer<String> warnings) throws CibException {
     List<String> nodes = new ArrayList<>();
     List<Statement> edits = new ArrayList<>();
-    for (Statement statement : statements()) {
+    Script parsed = parse();
+    parsed.warnings().forEach(warning -> warnings.accept(script + ": " + warning));
+    for (Statement statement : parsed.statements()) {
       List<String> words = statement.words();
       String command = String.join(" ", words);
-      if (command.indexOf('\0') >= 0) {
-        throw invalid(statement, "expected a pcs command, but found a NUL character");
-      } else if (command.startsWith("pcs cluster setup ") && words.size() > 3) {
+      if (command.startsWith("pcs cluster setup ") && words.size() > 3) {
         nodes.addAll(nodesOfSetup(words.subList(3, words.size())));
       } else if (EDITS_CIB.matcher(command).matches() && !statement.verb().contains(" ")) {
         checkArguments(statement);
@@ -114,9 +115,9 @@ record PcsScript(Path script, String pcs) {
     }
   }
 
-  private List<Statement> statements() {
+  private Script parse() {
     try {
-      return Lexer.statements(Files.readString(script));
+      return Script.parseCluster(Utf8.read(script));
     } catch (IOException e) {
       throw AdminException.cannotRead(script, e);
     } catch (EditException e) {

@@ -1,5 +1,11 @@
 package io.rulemaker.admin.common;
 
+import io.rulemaker.cib.crmsh.Script;
+import io.rulemaker.cib.value.Utf8;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.text.ClusterReader;
+import java.io.ByteArrayInputStream;
+import java.io.BufferedInputStream;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.agent.InstalledAgents;
@@ -35,7 +41,14 @@ public record ConfigurationSource(String name, String text) {
     try {
       byte[] bytes =
           file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
-      return new ConfigurationSource(file, new String(bytes, StandardCharsets.UTF_8));
+      BufferedInputStream in = new BufferedInputStream(new ByteArrayInputStream(bytes));
+      return new ConfigurationSource(
+          file,
+          ClusterReader.isXml(in)
+              ? CibWriter.write(CibReader.read(in, file, null))
+              : Utf8.decode(bytes));
+    } catch (CibException e) {
+      throw INVALID_INPUT.exception(e);
     } catch (IOException e) {
       throw AdminException.cannotRead(file, e);
     }
@@ -75,6 +88,17 @@ public record ConfigurationSource(String name, String text) {
   /** Returns the operating state that was changed or deleted in a CIB after it was saved. */
   public List<String> editedOperatingState() {
     return root().equals("cib") ? OperatingState.removeSnapshot(xml()) : List.of();
+  }
+
+  /** Returns a warning for each comment in crmsh text that may be meant as a command. */
+  public List<String> ignoredCommands() {
+    try {
+      return root().isEmpty()
+          ? Script.parse(text).warnings().stream().map(each -> name + ": " + each).toList()
+          : List.of();
+    } catch (EditException e) {
+      return List.of(); // Applying the text reports the error.
+    }
   }
 
   /** Returns a warning for each obsolete setting that {@link #configuration} omits. */

@@ -52,7 +52,7 @@ final class AlertStatement {
         Element attributes = select.getOrCreateChild("select_attributes");
         while (!words.take("}")) {
           String name = words.next("} or the name of an attribute");
-          attributes.add("attribute", ids.of(alert.id() + "-select-" + name)).set("name", name);
+          attributes.add("attribute", ids.derived(alert.id(), "select-" + name)).set("name", name);
         }
       } else {
         break;

@@ -70,7 +70,7 @@ record BlockReader(StatementCursor words, UniqueIdGenerator ids) {
       String[] names = pair.name().substring(1).split(":", 2);
       block.addPair(ids.of(names[0]), names[names.length - 1], pair.value());
     } else {
-      block.addPair(ids.of(block.id() + "-" + pair.name()), pair.name(), pair.value());
+      block.addPair(ids.derived(block.id(), pair.name()), pair.name(), pair.value());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.cib.crmsh;
 
+import io.rulemaker.cib.value.Typography;
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,16 @@ record BlockText(Set<String> referenced) {
   /** Returns a word, quoted if necessary. */
   static String quoted(String word) {
     boolean plain =
-        !word.isEmpty() && word.chars().noneMatch(c -> c <= ' ' || "\"'\\".indexOf(c) >= 0);
+        !word.isEmpty() && word.chars().noneMatch(BlockText::needsQuotes) && !word.equals("#");
     return plain ? word : '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** Returns whether the lexer could take a character for syntax, or reject it. */
+  private static boolean needsQuotes(int c) {
+    String syntax = "\"'\\" + Typography.DOUBLE_QUOTES + Typography.SINGLE_QUOTES + Typography.DASHES;
+    return c <= ' '
+        || syntax.indexOf(c) >= 0
+        || Character.isSpaceChar(c)
+        || Character.getType(c) == Character.FORMAT;
   }
 }

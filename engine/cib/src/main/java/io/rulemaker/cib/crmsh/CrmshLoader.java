@@ -64,6 +64,7 @@ public final class CrmshLoader {
   /** Returns whether the text starts with a crmsh statement. */
   public static boolean recognizes(String text) {
     String first = Lexer.firstWord(text);
+    first = first.isEmpty() ? Lexer.firstWord(Prompts.withoutRootPrompts(text)) : first;
     return VERBS.contains(first) || CONSTRAINTS.contains(first) || IGNORED_VERBS.contains(first);
   }
 
@@ -77,8 +78,14 @@ public final class CrmshLoader {
    * across a {@code delete} statement.
    */
   public void load(String text) throws EditException {
+    load(Script.parse(text));
+  }
+
+  /** Applies parsed statements, as {@link #load(String)} does. */
+  public void load(Script script) throws EditException {
     List<Statement> batch = new ArrayList<>();
-    for (Statement statement : Lexer.statements(text)) {
+    for (Statement statement : script.statements()) {
+      rejectAttachedComment(statement);
       if (statement.verb().equals("delete")) {
         applyStatements(batch);
         batch.clear();
@@ -107,6 +114,19 @@ public final class CrmshLoader {
     for (Statement statement : statements) {
       if (isConstraint(statement)) {
         execute(statement);
+      }
+    }
+  }
+
+  /** Only rules, alerts and pairs have words that begin with {@code #}. */
+  private static void rejectAttachedComment(Statement statement) throws EditException {
+    for (String word : statement.words()) {
+      if (word.equalsIgnoreCase("rule") || word.equals("alert") || word.equals("xml")) {
+        return;
+      }
+      if (word.startsWith("#") && !word.contains("=")) {
+        throw new EditException("unexpected '" + word + "'; start a comment with '# '")
+            .atLine(statement.line());
       }
     }
   }

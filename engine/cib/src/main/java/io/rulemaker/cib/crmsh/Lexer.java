@@ -1,5 +1,6 @@
 package io.rulemaker.cib.crmsh;
 
+import io.rulemaker.cib.value.Typography;
 import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,22 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits text into statements, one per line. A trailing backslash continues a line, lines that
- * start with {@code #} are comments, and quotes group words. Strips the prompt and command that
- * often precede a statement copied from documentation, as in {@code crm(live)configure# primitive
- * …} and {@code crm configure primitive …}.
+ * Splits text into statements, one per line. A trailing backslash continues a line, {@code #} starts
+ * a comment, and plain or typographic quotes group words. Skips what surrounds pasted statements:
+ * prompts, {@code crm configure}, here-document delimiters, Markdown fences and email quote markers.
+ * Text between quotes is never corrected.
  */
-public final class Lexer {
-  private static final Pattern PROMPT =
-      Pattern.compile(
-          "(?:crm\\(\\S*\\)\\S*#[ \\t]+)?"
-              + "(?:(?:[$]|\\[?[\\w.@-]+(?:[: ][^\\s\\]]*)?\\]?[#$])[ \\t]+"
-              + "(?=(?:sudo[ \\t]+)?(?:crm|pcs)\\b))?"
-              + "(?:sudo[ \\t]+(?=pcs\\b))?"
-              + "(?:(?:sudo[ \\t]+)?crm(?:[ \\t]+-\\S+)*[ \\t]+)?"
-              + "(?:conf\\w*[ \\t]+(?=\\S))?");
+final class Lexer {
+  private static final Pattern EMAIL_QUOTE = Pattern.compile("(?m)^\\h*(?:>\\h?)+");
+  private static final Pattern FENCE = Pattern.compile("(?:```|~~~)[`~]*\\h*[\\w-]*");
 
   private final String text;
+  private final List<String> warnings = new ArrayList<>();
+
+  /** The word that ends the current here-document; null outside one. */
+  private String delimiter;
+
   private final List<Statement> statements = new ArrayList<>();
   private int at;
   private int line = 1;
@@ -31,30 +31,33 @@ public final class Lexer {
   private List<String> words = new ArrayList<>();
   private StringBuilder word;
 
-  private Lexer(String text) {
-    this.text = text;
+  Lexer(String written) {
+    String lines = written.replace("\r\n", "\n").replace('\r', '\n');
+    this.text =
+        lines.stripLeading().startsWith(">") ? EMAIL_QUOTE.matcher(lines).replaceAll("") : lines;
   }
 
   /** Returns the first word of the first statement, or an empty string if there is none. */
-  public static String firstWord(String text) {
-    return text.lines()
-        .map(String::strip)
-        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-        .findFirst()
-        .map(line -> PROMPT.matcher(line).replaceFirst("").split("\\s", 2)[0])
-        .orElse("");
+  static String firstWord(String text) {
+    Lexer lexer = new Lexer(text);
+    for (; lexer.at < lexer.text.length(); lexer.at++) {
+      lexer.beginStatement();
+      String rest = lexer.restOfLine();
+      if (!rest.isEmpty() && !rest.startsWith("#")) {
+        return rest.split("\\h", 2)[0];
+      }
+      lexer.skipLine();
+    }
+    return "";
   }
 
-  public static List<Statement> statements(String text) throws EditException {
-    return new Lexer(text).read();
-  }
-
-  private List<Statement> read() throws EditException {
+  Script read() throws EditException {
     beginStatement();
     while (at < text.length()) {
       char c = text.charAt(at);
-      if (c == '#' && words.isEmpty() && word == null) {
-        skipLine();
+      if (c == '#' && startsComment()) {
+        endStatement();
+        skipComment();
       } else if (c == '\\' && isLineContinuation()) {
         endWord();
         continueOnNextLine();
@@ -67,14 +70,52 @@ public final class Lexer {
         endWord();
         at++;
       } else if (c == '"' || c == '\'') {
-        quoted(c);
+        quoted(String.valueOf(c));
       } else {
-        currentWord().append(c);
-        at++;
+        unquoted(c);
       }
     }
     endStatement();
-    return statements;
+    return new Script(statements, warnings);
+  }
+
+  /** Within a statement, a blank must follow, because names such as {@code #uname} have none. */
+  private boolean startsComment() {
+    return word == null
+        && (words.isEmpty() || (!isXml() && (at + 1 == text.length() || isBlank(text.charAt(at + 1)))));
+  }
+
+  private boolean isXml() {
+    return !words.isEmpty() && words.get(0).equals("xml");
+  }
+
+  private void skipComment() {
+    if (Prompts.mayBeCommand(restOfLine())) {
+      warnings.add(
+          "Ignored line %s as a comment. If '#' is the root prompt, remove it; to keep the comment, write '##'."
+              .formatted(line));
+    }
+    skipLine();
+  }
+
+  private void unquoted(char c) throws EditException {
+    boolean startsValue = !isXml() && (word == null || text.charAt(at - 1) == '=');
+    if (startsValue && Typography.DOUBLE_QUOTES.indexOf(c) >= 0) {
+      quoted('"' + Typography.DOUBLE_QUOTES);
+    } else if (startsValue && Typography.SINGLE_QUOTES.indexOf(c) >= 0) {
+      quoted('\'' + Typography.SINGLE_QUOTES);
+    } else if ((startsValue && Typography.DASHES.indexOf(c) >= 0)
+        || Character.getType(c) == Character.FORMAT) {
+      throw new EditException(Typography.unexpected(c)).atLine(line);
+    } else {
+      currentWord().append(c);
+      at++;
+    }
+  }
+
+  private String restOfLine() {
+    int end = text.indexOf('\n', at);
+    return text.substring(at, end < 0 ? text.length() : end).strip();
   }
 
   /** Advances to the continuation line, skipping any comment lines in between. */
@@ -85,6 +126,9 @@ public final class Lexer {
       at++;
       at = endOfBlanks(at);
     } while (text.startsWith("# ", at));
+    if (text.startsWith("> ", at)) {
+      at++; // The continuation prompt of a shell or of crm.
+    }
   }
 
   private int endOfBlanks(int from) {
@@ -97,8 +141,18 @@ public final class Lexer {
 
   private void beginStatement() {
     at = endOfBlanks(at);
-    Matcher prompt = PROMPT.matcher(text).region(at, text.length());
-    if (prompt.lookingAt()) {
+    String rest = restOfLine();
+    Matcher document = Prompts.HERE_DOCUMENT.matcher(rest);
+    Matcher prompt = Prompts.PREFIX.matcher(text).region(at, text.length());
+    if (delimiter == null && rest.contains("<<") && document.matches()) {
+      delimiter = document.group(1);
+      skipLine();
+    } else if (rest.equals(delimiter)) {
+      delimiter = null;
+      skipLine();
+    } else if (FENCE.matcher(rest).matches()) {
+      skipLine();
+    } else if (prompt.lookingAt()) {
       at = prompt.end();
     }
     startLine = line;
@@ -127,12 +181,14 @@ public final class Lexer {
     }
   }
 
-  private void quoted(char quote) throws EditException {
+  /** Reads a quoted text up to one of the given quotes, of which the first is the plain one. */
+  private void quoted(String quotes) throws EditException {
+    char quote = quotes.charAt(0);
     int opened = line;
     StringBuilder value = currentWord();
     for (at++; at < text.length(); at++) {
       char c = text.charAt(at);
-      if (c == quote) {
+      if (quotes.indexOf(c) >= 0) {
         at++;
         return;
       }

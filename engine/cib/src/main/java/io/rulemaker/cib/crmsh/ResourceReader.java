@@ -95,12 +95,12 @@ final class ResourceReader {
       }
     }
     op.set("interval", op.get("interval", "0s"));
-    String wanted = primitive.id() + "-" + op.get("name") + "-" + op.get("interval");
-    op.set("id", ids.of(id == null ? wanted : id));
+    String suffix = op.get("name") + "-" + op.get("interval");
+    op.set("id", id == null ? ids.derived(primitive.id(), suffix) : ids.of(id));
     if (!parameters.isEmpty()) {
       Element block = op.add("instance_attributes", ids.of(op.id() + "-instance_attributes"));
       for (StatementCursor.Pair pair : parameters) {
-        block.addPair(ids.of(block.id() + "-" + pair.name()), pair.name(), pair.value());
+        block.addPair(ids.derived(block.id(), pair.name()), pair.name(), pair.value());
       }
     }
     while (blocks.readInto(op, "op_params", "op_meta")) {

@@ -43,6 +43,11 @@ final class UniqueIdGenerator {
     }
   }
 
+  /** Like {@link #of}, for an ID that is derived from a name with arbitrary characters. */
+  String derived(String parent, String name) throws EditException {
+    return of(parent + "-" + ConfigurationTree.asId(name));
+  }
+
   /** Reserves and returns an ID, adding {@code -0}, {@code -1}, … if it is already taken. */
   String of(String wanted) throws EditException {
     if (wanted.length() > MAX_LENGTH) {

@@ -172,11 +172,17 @@ public final class ConfigurationTree {
   public String unusedId(String wanted) {
     Set<String> taken = new HashSet<>();
     configuration.walk(element -> taken.add(hasOwnId(element) ? element.id() : null));
-    String id = wanted;
+    String valid = asId(wanted);
+    String id = valid;
     for (int n = 0; taken.contains(id); n++) {
-      id = wanted + "-" + n;
+      id = valid + "-" + n;
     }
     return id;
+  }
+
+  /** Replaces the characters that an ID must not contain, as {@code crm_attribute} does. */
+  public static String asId(String derived) {
+    return derived.replaceAll("[^\\p{L}\\p{N}._-]", ".");
   }
 
   static EditException unknownId(String id) {

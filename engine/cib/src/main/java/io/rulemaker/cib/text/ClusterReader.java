@@ -1,5 +1,8 @@
 package io.rulemaker.cib.text;
 
+import java.util.function.Consumer;
+import io.rulemaker.cib.crmsh.Script;
+import io.rulemaker.cib.value.Utf8;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
@@ -43,14 +46,14 @@ public final class ClusterReader {
 
   /** Reads a file, plain or compressed. */
   public static Element read(Path file, Status defaultStatus) throws CibException {
-    return read(file, defaultStatus, AgentProviders.NONE_INSTALLED);
+    return read(file, defaultStatus, AgentProviders.NONE_INSTALLED, warning -> {});
   }
 
   /** Reads a file whose crmsh statements may omit the provider of an installed agent. */
-  public static Element read(Path file, Status defaultStatus, AgentProviders providers)
+  public static Element read(Path file, Status defaultStatus, AgentProviders providers, Consumer<String> warnings)
       throws CibException {
     try {
-      return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers));
+      return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers, warnings));
     } catch (CibException e) {
       throw DisguisedLinks.isDisguised(file)
           ? new CibException(
@@ -62,12 +65,12 @@ public final class ClusterReader {
   /** Reads a stream to its end without closing it. The name identifies it in error messages. */
   public static Element read(InputStream in, String name, Status defaultStatus)
       throws CibException {
-    return read(in, name, defaultStatus, AgentProviders.NONE_INSTALLED);
+    return read(in, name, defaultStatus, AgentProviders.NONE_INSTALLED, warning -> {});
   }
 
   /** Reads a stream whose crmsh statements may omit the provider of an installed agent. */
   public static Element read(
-      InputStream in, String name, Status defaultStatus, AgentProviders providers)
+      InputStream in, String name, Status defaultStatus, AgentProviders providers, Consumer<String> warnings)
       throws CibException {
     try {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
@@ -79,12 +82,9 @@ public final class ClusterReader {
       }
       Element cib =
           isText(plain)
-              ? parseText(text(plain, name), name, providers)
+              ? parseText(text(plain, name), name, providers, warnings)
               : CibReader.read(plain, name);
-      if (defaultStatus == Status.NODES_UP) {
-        assumeNodesUp(cib);
-      }
-      return cib;
+      return withStatus(cib, defaultStatus);
     } catch (IOException e) {
       throw CibReader.unreadable(name, e);
     }
@@ -92,8 +92,26 @@ public final class ClusterReader {
 
   /** Parses a cluster from a string in any supported format. */
   public static Element parse(String text, String name, Status defaultStatus) throws CibException {
+    return parse(text, name, defaultStatus, warning -> {});
+  }
+
+  /** Like {@link #parse(String, String, Status)}, and reports lines that may be lost commands. */
+  public static Element parse(
+      String text, String name, Status defaultStatus, Consumer<String> warnings)
+      throws CibException {
+    if (text.stripLeading().startsWith("<")) {
+      return withStatus(CibReader.parse(text, name), defaultStatus);
+    }
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return read(
-        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, defaultStatus);
+        new ByteArrayInputStream(bytes), name, defaultStatus, AgentProviders.NONE_INSTALLED, warnings);
+  }
+
+  private static Element withStatus(Element cib, Status defaultStatus) {
+    if (defaultStatus == Status.NODES_UP) {
+      assumeNodesUp(cib);
+    }
+    return cib;
   }
 
   /** Adds the status {@link Status#NODES_UP} to a CIB, unless a cluster has ever run with it. */
@@ -116,7 +134,11 @@ public final class ClusterReader {
       throw new CibException(
           "Cannot read '" + name + "': " + Limit.CRM_TEXT.refusal() + "; use CIB XML");
     }
-    return new String(bytes, StandardCharsets.UTF_8);
+    try {
+      return Utf8.decode(bytes);
+    } catch (IOException e) {
+      throw new CibException("Cannot read '" + name + "': " + e.getMessage(), e);
+    }
   }
 
   private static boolean isEmpty(BufferedInputStream in) throws IOException {
@@ -128,22 +150,26 @@ public final class ClusterReader {
 
   /** Returns whether the input is a text configuration rather than XML, without consuming it. */
   private static boolean isText(BufferedInputStream in) throws IOException {
-    in.mark(MAX_XML_PREFIX_BYTES + 1);
-    int first = in.read();
-    for (int n = 0; n < MAX_XML_PREFIX_BYTES && (first > 0 && first <= ' ' || first > 0x7f); n++) {
-      first = in.read();
-    }
-    in.reset();
+    int first = firstSymbol(in);
     return first > ' ' && first != '<';
   }
 
-  private static Element parseText(String written, String name, AgentProviders providers)
-      throws CibException {
-    // Some editors add a byte order mark.
-    String plain = written.startsWith("\uFEFF") ? written.substring(1) : written;
-    String cleaned = PastedTextCleaner.clean(plain);
-    String text =
-        CrmshLoader.recognizes(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
+  /** Returns whether the input begins like an XML document, without consuming it. */
+  public static boolean isXml(BufferedInputStream in) throws IOException {
+    return firstSymbol(in) == '<';
+  }
+
+  private static int firstSymbol(BufferedInputStream in) throws IOException {
+    in.mark(MAX_XML_PREFIX_BYTES + 1);
+    int first = in.read();
+    for (int n = 0; n < MAX_XML_PREFIX_BYTES && (first >= 0 && first <= ' ' || first > 0x7f); n++) {
+      first = in.read();
+    }
+    in.reset();
+    return first;
+  }
+
+  private static Element parseText(String text, String name, AgentProviders providers, Consumer<String> warnings) throws CibException {
     Element cib = CibDocument.empty().set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
     Element configuration = cib.child("configuration");
     if (!CrmshLoader.recognizes(text)) {
@@ -154,7 +180,9 @@ public final class ClusterReader {
               + " A script of pcs commands must be named *.pcs");
     }
     try {
-      new CrmshLoader(configuration, false, providers).load(text);
+      Script script = Script.parseCluster(text);
+      new CrmshLoader(configuration, false, providers).load(script);
+      script.warnings().forEach(warning -> warnings.accept(name + ": " + warning));
     } catch (EditException e) {
       throw new CibException(name + ": " + e.getMessage(), e);
     }

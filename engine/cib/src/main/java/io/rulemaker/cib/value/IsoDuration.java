@@ -44,7 +44,7 @@ public record IsoDuration(long years, long months, long days, long seconds) {
   }
 
   /** Returns the length in ms, with 365 days per year and 30 days per month. */
-  long toMillis() {
+  public long toMillis() {
     return 1000 * (86_400 * (365 * years + 30 * months + days) + seconds);
   }
 

@@ -7,4 +7,8 @@ public final class YamlException extends Exception {
   public YamlException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  static YamlException at(String file, int line, String problem) {
+    return new YamlException(file + ":" + line + ": " + problem, null);
+  }
 }

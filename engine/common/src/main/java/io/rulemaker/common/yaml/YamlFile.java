@@ -1,5 +1,6 @@
 package io.rulemaker.common.yaml;
 
+import io.rulemaker.cib.value.Utf8;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
@@ -45,7 +46,7 @@ import java.util.function.Function;
  *
  * <p>Keys are the component names in kebab case; unknown and duplicate keys are errors. Strings
  * such as {@code on} and {@code 1.10} are not converted, a single value is accepted for a list, and
- * absent lists and maps are empty. Booleans and durations have the same syntax as in the CIB.
+ * absent lists and maps are empty. Booleans have the same syntax as in the CIB. Aliases and merge keys are resolved.
  */
 public final class YamlFile {
   private static final ObjectMapper MAPPER =
@@ -66,12 +67,12 @@ public final class YamlFile {
               new SimpleModule()
                   .addDeserializer(boolean.class, scalar(Boolean.class, Booleans::parse, false))
                   .addDeserializer(
-                      Duration.class, scalar(Duration.class, YamlFile::duration, null)))
+                      Duration.class, scalar(Duration.class, WrittenDuration::parse, null)))
           .build();
 
   private final String name;
-  private final String text;
-  private final Map<String, Integer> lines = new HashMap<>();
+  private final ExpandedYaml document;
+  private final Map<String, Integer> lines;
 
   /**
    * Parses a YAML text.
@@ -82,36 +83,17 @@ public final class YamlFile {
    */
   public YamlFile(String name, String text) throws YamlException {
     this.name = name;
-    this.text = text;
-    try (JsonParser parser = MAPPER.createParser(text)) {
-      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-        String pointer = parser.getParsingContext().pathAsPointer().toString();
-        int line = parser.currentTokenLocation().getLineNr();
-        if (lines.putIfAbsent(pointer, line) != null && token == JsonToken.FIELD_NAME) {
-          throw errorAt(line, "duplicate key '" + parser.currentName() + "'; remove one", null);
-        }
-        if (parser.getParsingContext().inRoot()) {
-          if (parser.nextToken() != null) {
-            int next = parser.currentTokenLocation().getLineNr();
-            throw errorAt(next, "the file has a second document; remove the '---'", null);
-          }
-          return;
-        }
-      }
-      throw errorAt(1, "the file is empty", null);
-    } catch (IOException e) {
-      throw syntaxError(e);
-    }
+    this.document = new ExpandedYaml(name, text);
+    this.lines = document.lines();
   }
 
   /** Reads and parses a UTF-8 file. */
   public static YamlFile read(Path file) throws YamlException {
     try {
-      return new YamlFile(file.toString(), Files.readString(file));
+      return new YamlFile(file.toString(), Utf8.read(file));
     } catch (NoSuchFileException e) {
       throw new YamlException(file + ": no such file; check the path", e);
-    } catch (CharacterCodingException e) {
-      throw new YamlException(file + ": invalid encoding; save the file as UTF-8", e);
+    
     } catch (IOException e) {
       throw new YamlException(file + ": cannot read the file: " + IoErrors.reason(e), e);
     }
@@ -119,8 +101,8 @@ public final class YamlFile {
 
   /** Binds the document to a type. Never returns null. */
   public <T> T bind(Class<T> type) throws YamlException {
-    try {
-      return Optional.ofNullable(MAPPER.readValue(text, type))
+    try (JsonParser parser = document.parser(MAPPER)) {
+      return Optional.ofNullable(MAPPER.readValue(parser, type))
           .orElseThrow(() -> error("", "the file is empty"));
     } catch (JsonMappingException e) {
       JsonPointer at = JsonPointer.empty();
@@ -132,8 +114,9 @@ public final class YamlFile {
         key = field == null ? key : "'" + field + "'";
       }
       throw errorAt(line(at.toString()), describe(key, e), e);
-    } catch (JsonProcessingException e) {
-      throw syntaxError(e);
+    } catch (IOException e) {
+      int line = e instanceof JsonProcessingException at && at.getLocation() != null ? at.getLocation().getLineNr() : 1;
+      throw errorAt(line, "invalid YAML: " + e.getMessage().lines().findFirst().orElse(""), e);
     }
   }
 
@@ -205,25 +188,11 @@ public final class YamlFile {
     };
   }
 
-  private YamlException syntaxError(IOException e) {
-    int line =
-        e instanceof JsonProcessingException at && at.getLocation() != null
-            ? at.getLocation().getLineNr()
-            : 1;
-    String problem =
-        e.getMessage().contains("(TAB)")
-            ? "indent with spaces, not tabs"
-            : e.getMessage().lines().findFirst().orElse("").strip();
-    return errorAt(line, "invalid YAML: " + problem, e);
-  }
-
   private YamlException errorAt(int line, String problem, Throwable cause) {
     return new YamlException(name + ":" + line + ": " + problem, cause);
   }
 
-  private static Optional<Duration> duration(String text) {
-    return Durations.exactInterval(text).stream().mapToObj(Duration::ofMillis).findFirst();
-  }
+  
 
   private static <T> JsonDeserializer<T> scalar(
       Class<T> type, Function<String, Optional<T>> parse, T absent) {

@@ -1,5 +1,19 @@
 package io.rulemaker.common.yaml;
 
+import org.yaml.snakeyaml.resolver.Resolver;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.NodeId;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions;
+import java.util.function.Function;
+import java.io.StringWriter;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -18,13 +32,12 @@ import java.util.regex.Pattern;
 /**
  * A YAML document whose scalars are kept as text, so that a value such as {@code 1.10} is written
  * as it was read. It is written in the layout of a handwritten scenario, which mixes block and flow
- * style; Jackson's generator supports only block style.
+ * style.
  */
 @JsonDeserialize(using = YamlTree.Reader.class)
 public record YamlTree(JsonNode root) {
-  private static final Pattern PLAIN =
-      Pattern.compile("(?!(?i:null)$)-?\\w([\\w./=() -]*[\\w./)])?");
-  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
+  private static final Resolver IMPLIED_TYPES = new Resolver();
+  private static final Pattern BARE = Pattern.compile("-?\\w[\\w./=() -]*");
 
   /** Reads any YAML value without converting its scalars. */
   static final class Reader extends JsonDeserializer<YamlTree> {
@@ -59,57 +72,68 @@ public record YamlTree(JsonNode root) {
 
   /** Formats a mapping with one line per key. Mappings and lists in it get one line per entry. */
   public String text() {
-    StringBuilder out = new StringBuilder();
-    for (Map.Entry<String, JsonNode> entry : root.properties()) {
-      JsonNode value = entry.getValue();
-      if (value.isObject() && !value.isEmpty()) {
-        out.append(entry.getKey()).append(":\n").append(block(value, "  "));
-      } else if (value.isArray() && value.path(0).isObject()) {
-        out.append(entry.getKey()).append(":\n");
-        value.forEach(item -> out.append("  - ").append(block(item, "    ").substring(4)));
-      } else {
-        out.append(line(entry, ""));
-      }
-    }
-    return out.toString();
+    return emit(mapping(root, FlowStyle.BLOCK, YamlTree::section));
   }
 
   /** Formats the entries of a mapping, each on its own line. */
-  public static String block(JsonNode mapping, String indent) {
-    StringBuilder out = new StringBuilder();
-    mapping.properties().forEach(entry -> out.append(line(entry, indent)));
+  public static String block(JsonNode mapping) {
+    return emit(entries(mapping));
+  }
+
+  private static String emit(Node document) {
+    DumperOptions layout = new DumperOptions();
+    layout.setSplitLines(false);
+    layout.setIndicatorIndent(2);
+    layout.setIndentWithIndicator(true);
+    layout.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+    StringWriter out = new StringWriter();
+    new Yaml(layout).serialize(document, out);
     return out.toString();
   }
 
-  private static String line(Map.Entry<String, JsonNode> entry, String indent) {
-    String start = indent + scalar(entry.getKey()) + ": ";
-    String text = entry.getValue().asText().replace("\r\n", "\n");
-    if (!text.contains("\n") || UNPRINTABLE.matcher(text).find()) {
-      return start + flow(entry.getValue()) + "\n";
-    }
-    // The indentation indicator in "|2" keeps YAML from stripping leading white space.
-    StringBuilder out = new StringBuilder(start);
-    out.append(Character.isWhitespace(text.charAt(0)) ? "|2\n" : "|\n");
-    text.lines().forEach(row -> out.append(row.isEmpty() ? "" : indent + "  " + row).append('\n'));
-    return out.toString();
-  }
-
-  private static String flow(JsonNode value) {
-    List<String> parts = new ArrayList<>();
+  private static Node section(JsonNode value) {
     if (value.isObject()) {
-      value.properties().forEach(e -> parts.add(scalar(e.getKey()) + ": " + flow(e.getValue())));
-      return "{" + String.join(", ", parts) + "}";
+      return entries(value);
     }
-    if (value.isArray()) {
-      value.forEach(item -> parts.add(flow(item)));
-      return "[" + String.join(", ", parts) + "]";
-    }
-    return value.isNull() ? "null" : scalar(value.asText());
+    return value.path(0).isObject() ? list(value, FlowStyle.BLOCK, YamlTree::entries) : flow(value);
   }
 
-  private static String scalar(String text) {
-    return PLAIN.matcher(text).matches()
-        ? text
-        : JsonNodeFactory.instance.textNode(text).toString();
+  private static Node entries(JsonNode mapping) {
+    return mapping(mapping, FlowStyle.BLOCK, YamlTree::flow);
+  }
+
+  private static Node flow(JsonNode value) {
+    if (value.isObject()) {
+      return mapping(value, FlowStyle.FLOW, YamlTree::flow);
+    } else if (value.isArray()) {
+      return list(value, FlowStyle.FLOW, YamlTree::flow);
+    }
+    return value.isNull()
+        ? new ScalarNode(Tag.NULL, "null", null, null, ScalarStyle.PLAIN)
+        : scalar(value.asText());
+  }
+
+  private static Node mapping(JsonNode mapping, FlowStyle style, Function<JsonNode, Node> values) {
+    List<NodeTuple> entries =
+        mapping.properties().stream()
+            .map(each -> new NodeTuple(scalar(each.getKey()), values.apply(each.getValue())))
+            .toList();
+    return new MappingNode(Tag.MAP, entries, style);
+  }
+
+  private static Node list(JsonNode list, FlowStyle style, Function<JsonNode, Node> items) {
+    return new SequenceNode(Tag.SEQ, list.valueStream().map(items).toList(), style);
+  }
+
+  private static Node scalar(String text) {
+    // Numbers and booleans need no quotes, because they are read as text again.
+    Tag implied = IMPLIED_TYPES.resolve(NodeId.scalar, text, true);
+    if (text.contains("\n")) {
+      String lines = text.replace("\r\n", "\n");
+      return new ScalarNode(Tag.STR, lines, null, null, ScalarStyle.LITERAL);
+    }
+    return BARE.matcher(text).matches() && !implied.equals(Tag.NULL)
+        ? new ScalarNode(implied, text, null, null, ScalarStyle.PLAIN)
+        : new ScalarNode(Tag.STR, text, null, null, ScalarStyle.DOUBLE_QUOTED);
   }
 }
