@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.PolicySetChecker;
 import io.rulemaker.rules.check.PolicySummary;
@@ -230,14 +231,11 @@ public final class UserPolicies {
   }
 
   /**
-   * Reports the nodes and resources that the policies reference but the cluster does not have, as
+   * Reports the names that the policies reference but the cluster does not have, as
    * {@code file:line: problem; remedy}.
-   *
-   * @param nodes the names of the cluster's nodes
-   * @param resources the ids of the cluster's resources
    */
-  public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
-    return messages(policy -> policy.summary().unknownNames(nodes, resources));
+  public List<String> unknownNames(ClusterNames names) {
+    return messages(policy -> names.check(policy.summary()));
   }
 
   /**

@@ -146,7 +146,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
       return KEYWORDS.get(key);
     }
     List<String> valid = new ArrayList<>(KEYWORDS.keySet());
-    valid.addAll(List.of("step", "expect"));
+    valid.addAll(List.of("step", "expect", "for-each"));
     throw JsonMappingException.from(parser, YamlFile.unknown("key", key, valid));
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios;
 
+import java.io.IOException;
 import static io.rulemaker.scenarios.ActionReader.ms;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -104,7 +105,7 @@ public final class ScenarioReader {
    */
   public static Scenario read(Path path, Consumer<Path> references) throws ScenarioException {
     try {
-      YamlFile yaml = ForeignFiles.readYaml(path);
+      YamlFile yaml = RepeatedSteps.expand(path, ForeignFiles.readYaml(path));
       Written written = yaml.bind(Written.class);
       written.references().map(path.toAbsolutePath()::resolveSibling).forEach(references);
       Scenario scenario = toScenario(path, written, yaml);
@@ -175,9 +176,9 @@ public final class ScenarioReader {
 
   private static void rejectForeignFiles(Path directory, Written written, YamlFile yaml)
       throws YamlException {
-    // Some readers normalize the path, which changes its meaning after a symbolic link.
+    
     Function<String, Stream<Path>> paths =
-        name -> Stream.of(directory.resolve(name), directory.resolve(name).normalize()).distinct();
+        name -> readings(directory.resolve(name));
     Optional<String> problem =
         Stream.concat(
                 written
@@ -193,6 +194,18 @@ public final class ScenarioReader {
     if (problem.isPresent()) {
       throw yaml.error("", problem.get());
     }
+  }
+
+  /** Some readers normalize a path, which changes its meaning after a symbolic link. */
+  private static Stream<Path> readings(Path path) {
+    try {
+      if (path.toRealPath().equals(path.normalize().toRealPath())) {
+        return Stream.of(path);
+      }
+    } catch (IOException e) {
+      // One of the two may still exist.
+    }
+    return Stream.of(path, path.normalize()).distinct();
   }
 
   private static void rejectIneffectiveSettings(Written written, YamlFile yaml)

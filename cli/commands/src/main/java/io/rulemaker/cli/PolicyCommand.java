@@ -1,5 +1,9 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.rules.check.ClusterNames;
+import io.rulemaker.scheduler.policy.PolicyWarnings;
+import io.rulemaker.rules.UserPolicies;
+import java.util.Optional;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
@@ -72,23 +76,23 @@ final class PolicyCommand {
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
               description =
-                  "Warn if a policy names a node or resource that is not in this CIB or crmsh"
-                      + " file.")
+                  "Check the names of nodes, resources, attributes and agents against this CIB or crmsh file.")
           Path cluster)
       throws CibException {
     output.rejectXml();
-    PolicySet policies =
-        EffectivePolicies.requireAnnotations(EffectivePolicies.of(List.of(), files));
-    if (cluster == null) {
-      policies.user().ifPresent(user -> user.warnings().forEach(output.console::error));
-    } else {
+    List<PolicySource> sources = EffectivePolicies.read(files);
+    if (cluster != null) {
       Element cib = ClusterFile.read(cluster, Status.NODES_UP);
       SchemaUpgrade.upgrade(cib, output.console::error);
-      Cluster configured =
-          new Scheduler(policies).readConfiguration(new ClusterSnapshot(cib, Cibs.nowSeconds()));
-      EffectivePolicies.warnings(configured).forEach(output.console::error);
+      ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.nowSeconds());
+      EffectivePolicies.check(sources, set -> new Scheduler(set).readConfiguration(snapshot))
+          .forEach(output.console::error);
     }
-    int rules = policies.user().orElseThrow().size();
+    Optional<UserPolicies> user = EffectivePolicies.requireAnnotations(EffectivePolicies.of(sources)).user();
+    if (cluster == null) {
+      user.ifPresent(each -> each.warnings().forEach(output.console::error));
+    }
+    int rules = user.map(UserPolicies::size).orElse(0);
     output.show(
         Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
   }
@@ -107,11 +111,16 @@ final class PolicyCommand {
               names = "--stdio",
               description =
                   "Use standard input and output (default). Some editors pass this option.")
-          boolean stdio) {
+          boolean stdio,
+      @Option(
+              names = {"-x", "--xml-file"},
+              paramLabel = "CLUSTER",
+              description = "Complete and check names with this CIB or crmsh file (default: the clusters of the policy's scenarios).")
+          Path cluster) {
     // As with --watch, the results of a reused process must not reach the disk cache.
     try (ConfinedPolicyCompiler compiler = ConfinedPolicyCompiler.reusingProcess(console::warn)) {
       compiler.startEarly();
-      return PolicyLanguageServer.serve(System.in, System.out, compiler)
+      return PolicyLanguageServer.serve(System.in, System.out, compiler, Optional.ofNullable(cluster))
           ? ExitCodes.OK
           : ExitCodes.PROBLEM_FOUND;
     }

@@ -1,5 +1,10 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.scenarios.replay.StepSource;
+import io.rulemaker.scheduler.policy.PolicyWarnings;
+import io.rulemaker.rules.check.ClusterNames;
+import io.rulemaker.rules.UserPolicies;
+import java.util.LinkedHashMap;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
@@ -79,6 +84,18 @@ final class PolicyTestCommand implements Callable<Integer> {
 
   private record FailedTest(String file, String name, List<String> failures) {}
 
+  private record FiredRules(Set<Derivation> rules) implements ReplayListener {
+    @Override
+    public boolean showsDetails() {
+      return false;
+    }
+
+    @Override
+    public void fired(Set<Derivation> concluding) {
+      rules.addAll(concluding);
+    }
+  }
+
   @Override
   public Integer call() {
     output.rejectXml();
@@ -99,7 +116,8 @@ final class PolicyTestCommand implements Callable<Integer> {
   }
 
   /** One run of all tests. An invalid file fails alone. */
-  private final class Run implements ReplayListener {
+  private final class Run {
+    private final Batch batch = new Batch(output.console);
     private final WatchedInputs inputs;
     private final Pattern filter;
     private final List<Element> skipped = new ArrayList<>();
@@ -116,12 +134,14 @@ final class PolicyTestCommand implements Callable<Integer> {
 
     int all() {
       compileAll();
+      Map<Path, Path> rootOf = new LinkedHashMap<>();
       for (Path root : roots) {
         inputs.addValue(() -> ProjectFiles.in(root));
         List<Path> files = ProjectFiles.in(root);
         files.forEach(inputs::add);
-        files.forEach(file -> run(file, root));
+        files.forEach(file -> rootOf.putIfAbsent(file, root));
       }
+      batch.run(List.copyOf(rootOf.keySet()), file -> run(file, rootOf.get(file)));
       if (testCases.isEmpty()) {
         throw NOT_FOUND.exception(
             "No tests found in %s: %s.",
@@ -183,67 +203,86 @@ final class PolicyTestCommand implements Callable<Integer> {
       }
     }
 
-    private void run(Path file, Path root) {
+    /** Runs a file on any thread, and returns the code that records its result. */
+    private Runnable run(Path file, Path root) {
+      WatchedInputs read = new WatchedInputs();
+      Runnable result = attempt(file, root, read);
+      return () -> {
+        inputs.addAll(read);
+        result.run();
+      };
+    }
+
+    private Runnable attempt(Path file, Path root, WatchedInputs read) {
       try {
-        switch (ProjectFiles.contentOf(file)) {
+        return switch (ProjectFiles.contentOf(file)) {
           case POLICY -> checkPolicy(ProjectFiles.absolute(file));
-          case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root));
-          case SCENARIO -> runScenario(ScenarioReader.read(file, inputs::add));
-          case OTHER_YAML -> {
+          case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root), read);
+          case SCENARIO -> runScenario(ScenarioReader.read(file, read::add));
+          case OTHER_YAML -> () -> {
             String reason = "neither tests nor a scenario";
             output.console.error("Skipped " + file + ": " + reason);
             skipped.add(JUnitReport.ofSkipped(file.toString(), file.toString(), reason));
-          }
-        }
+          };
+        };
       } catch (YamlException | ScenarioException | RuntimeException e) {
-        exitCode = Math.max(exitCode, CommandErrorHandling.report(e, output.console));
-        testCases.add(JUnitReport.ofError(file, e.getMessage()));
-        failed.add(new FailedTest(file.toString(), "", List.of(String.valueOf(e.getMessage()))));
+        return () -> {
+          exitCode = Math.max(exitCode, batch.report(e));
+          testCases.add(JUnitReport.ofError(file, e.getMessage()));
+          failed.add(new FailedTest(file.toString(), "", List.of(String.valueOf(e.getMessage()))));
+        };
       }
     }
 
-    private void checkPolicy(Path file) {
-      if (filter == null || failUncovered) {
-        rules.addAll(
-            EffectivePolicies.of(List.of(), List.of(file)).user().orElseThrow().concludingRules());
+    private Runnable checkPolicy(Path file) {
+      if (filter != null && !failUncovered) {
+        return () -> {};
       }
+      UserPolicies policy = EffectivePolicies.of(List.of(), List.of(file)).user().orElseThrow();
+      return () -> {
+        rules.addAll(policy.concludingRules());
+        policy.warnings().forEach(batch::warn);
+      };
     }
 
     private boolean isSelected(String file, String name) {
       return filter == null || filter.matcher(file).find() || filter.matcher(name).find();
     }
 
-    private void runUnitTests(Path file, List<Path> policies) throws YamlException {
-      policies.forEach(inputs::add);
-      for (PolicyTestFile.Outcome outcome :
-          new PolicyTestFile(file).run(EffectivePolicies.of(List.of(), policies))) {
-        if (isSelected(file.toString(), outcome.name())) {
-          fired(outcome.concluding());
-          add(file.toString(), outcome.name(), outcome.failures());
-        } else {
-          skip(file.toString(), outcome.name());
+    private Runnable runUnitTests(Path file, List<Path> policies, WatchedInputs read) throws YamlException {
+      policies.forEach(read::add);
+      List<PolicyTestFile.Outcome> outcomes = new PolicyTestFile(file).run(batch.policies(EffectivePolicies.read(policies)));
+      return () -> {
+        for (PolicyTestFile.Outcome outcome : outcomes) {
+          if (isSelected(file.toString(), outcome.name())) {
+            covered.addAll(outcome.concluding());
+            add(file.toString(), outcome.name(), outcome.failures());
+          } else {
+            skip(file.toString(), outcome.name());
+          }
         }
-      }
+      };
     }
 
-    private void runScenario(Scenario scenario) throws ScenarioException {
-      if (isSelected(scenario.file(), scenario.title())) {
-        ReplayResult result = Replay.run(scenario, this);
-        result.warnings().forEach(output.console::warn);
-        add(result.file(), result.title(), JUnitReport.failures(result));
-      } else {
-        skip(scenario.file(), scenario.title());
+    private Runnable runScenario(Scenario scenario) throws ScenarioException {
+      if (!isSelected(scenario.file(), scenario.title())) {
+        return () -> skip(scenario.file(), scenario.title());
       }
+      FiredRules fired = new FiredRules(new HashSet<>());
+      ReplayResult result = Replay.run(scenario, batch.policies(ScenarioInput.sources(scenario)), StepSource.of(scenario.steps()), fired);
+      return () -> {
+        covered.addAll(fired.rules());
+        result.warnings().forEach(output.console::warn);
+        result.fileWarnings().forEach(batch::warn);
+        add(result.file(), result.title(), JUnitReport.failures(result));
+      };
     }
 
     private void skip(String file, String name) {
       skipped.add(JUnitReport.ofSkipped(file, name, "does not match --run"));
     }
 
-    @Override
-    public void fired(Set<Derivation> concluding) {
-      covered.addAll(concluding);
-    }
+    
 
     private void add(String file, String name, List<String> failures) {
       testCases.add(JUnitReport.of(file, name, failures));

@@ -1,5 +1,7 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.rules.PolicySource;
+import java.util.function.Consumer;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
@@ -123,12 +125,11 @@ final class ReplayCommand implements Callable<Integer> {
     List<Path> files = files();
     results.keySet().retainAll(Set.copyOf(files));
     results.values().removeIf(result -> result.inputs().haveChanged());
-    List<Replayed> all = new ArrayList<>();
-    for (Path file : files) {
-      Replayed result = results.computeIfAbsent(file, each -> replay(each, files.size() > 1));
-      inputs.addAll(result.inputs());
-      all.add(result);
-    }
+    Batch batch = new Batch(output.console);
+    List<Path> due = files.stream().distinct().filter(file -> !results.containsKey(file)).toList();
+    batch.run(due, file -> new FileReplay(file, batch, files.size() > 1).run());
+    List<Replayed> all = files.stream().map(results::get).toList();
+    all.forEach(result -> inputs.addAll(result.inputs()));
     if (files.size() > 1) {
       long passed = all.stream().filter(result -> result.exitCode() == ExitCodes.OK).count();
       output.progress((quiet ? "\n" : "") + passed + " of " + files.size() + " scenarios passed");
@@ -138,32 +139,92 @@ final class ReplayCommand implements Callable<Integer> {
     return all.stream().mapToInt(Replayed::exitCode).max().orElseThrow();
   }
 
-  /** Replays one file. An error is reported and fails only this file. */
-  private Replayed replay(Path file, boolean oneOfSeveral) {
-    WatchedInputs inputs = new WatchedInputs();
-    inputs.add(file);
-    policies.forEach(inputs::add);
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    Element testCase;
-    int exitCode;
-    try {
-      testCase =
-          RecordingReader.isRecording(file)
-              ? replayRecording(file, json)
-              : replayScenario(file, inputs, json);
-      exitCode = testCase.child("failure") == null ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
-    } catch (ScenarioException | RuntimeException e) {
-      exitCode = CommandErrorHandling.report(e, output.console);
-      testCase = JUnitReport.ofError(file, e.getMessage());
-      json.put("file", file.toString()).put("passed", false).put("error", e.getMessage());
+  /** The replay of one file. An error is reported and fails only this file. */
+  private final class FileReplay {
+    private final Path file;
+    private final Batch batch;
+    private final boolean oneOfSeveral;
+    private final WatchedInputs inputs = new WatchedInputs();
+    private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+
+    /** The output that waits for the preceding files. */
+    private final List<String> lines = new ArrayList<>();
+
+    FileReplay(Path file, Batch batch, boolean oneOfSeveral) {
+      this.file = file;
+      this.batch = batch;
+      this.oneOfSeveral = oneOfSeveral;
+    }
+
+    /** Replays a scenario on any thread, and returns the code that reports its result. */
+    Runnable run() {
+      inputs.add(file);
+      policies.forEach(inputs::add);
+      try {
+        if (RecordingReader.isRecording(file)) {
+          return this::reportRecording;
+        }
+        ReplayResult result = replayScenario();
+        return () -> {
+          lines.forEach(output::progress);
+          result.fileWarnings().forEach(batch::warn);
+          finish(JUnitReport.ofScenario(result));
+        };
+      } catch (ScenarioException | RuntimeException e) {
+        return () -> fail(e);
+      }
+    }
+
+    private void reportRecording() {
+      try {
+        finish(replayRecording(file, json));
+      } catch (ScenarioException | RuntimeException e) {
+        fail(e);
+      }
+    }
+
+    private ReplayResult replayScenario() throws ScenarioException {
+      Scenario scenario = ScenarioReader.read(file, inputs::add);
+      Preloader.await();
+      PolicySet active = batch.policies(PolicySource.replace(ScenarioInput.sources(scenario), EffectivePolicies.read(policies)));
+      StepSource steps = StepSource.of(scenario.steps());
+      Consumer<String> print = oneOfSeveral ? lines::add : output::progress;
+      ReplayResult result;
+      if (html != null) {
+        ReplayTimeline timeline = new ReplayTimeline(json);
+        result = Replay.run(scenario, active, steps, timeline);
+        writePage(result.title(), timeline.timeline(), json, json);
+      } else if (output.isText()) {
+        result = Replay.run(scenario, active, steps, quiet ? ReplayListener.SILENT : new ReplayPrinter(print));
+      } else {
+        result = Replay.run(scenario, active, steps, new ReplayJson(json));
+      }
+      if (quiet || html != null) {
+        ReplayPrinter.verdict(result).forEach(print);
+      }
+      return result;
+    }
+
+    private void fail(Exception error) {
+      lines.forEach(output::progress);
+      int exitCode = batch.report(error);
+      json.put("file", file.toString()).put("passed", false).put("error", error.getMessage());
       if (oneOfSeveral) {
         output.progress("FAILED  " + file + "  (cannot be replayed)");
       }
+      finish(JUnitReport.ofError(file, error.getMessage()), exitCode);
     }
-    if (oneOfSeveral && !quiet) {
-      output.progress("");
+
+    private void finish(Element testCase) {
+      finish(testCase, testCase.child("failure") == null ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND);
     }
-    return new Replayed(inputs, exitCode, json, testCase);
+
+    private void finish(Element testCase, int exitCode) {
+      if (oneOfSeveral && !quiet) {
+        output.progress("");
+      }
+      results.put(file, new Replayed(inputs, exitCode, json, testCase));
+    }
   }
 
   private Element replayRecording(Path file, ObjectNode json) throws ScenarioException {
@@ -178,30 +239,6 @@ final class ReplayCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw AdminException.cannotRead(file, e);
     }
-  }
-
-  private Element replayScenario(Path file, WatchedInputs inputs, ObjectNode json)
-      throws ScenarioException {
-    Scenario scenario = ScenarioReader.read(file, inputs::add);
-    Preloader.await();
-    PolicySet active = EffectivePolicies.of(ScenarioInput.sources(scenario), policies);
-    StepSource steps = StepSource.of(scenario.steps());
-    ReplayResult result;
-    if (html != null) {
-      ReplayTimeline timeline = new ReplayTimeline(json);
-      result = Replay.run(scenario, active, steps, timeline);
-      writePage(result.title(), timeline.timeline(), json, json);
-    } else if (output.isText()) {
-      ReplayListener printer =
-          quiet ? new ReplayListener() {} : new ReplayPrinter(output::progress);
-      result = Replay.run(scenario, active, steps, printer);
-    } else {
-      result = Replay.run(scenario, active, steps, new ReplayJson(json));
-    }
-    if (quiet || html != null) {
-      ReplayPrinter.verdict(result).forEach(output::progress);
-    }
-    return JUnitReport.ofScenario(result);
   }
 
   private void writePage(String title, Timeline timeline, JsonNode steps, ObjectNode json) {

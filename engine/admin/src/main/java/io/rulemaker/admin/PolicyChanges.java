@@ -128,8 +128,7 @@ public final class PolicyChanges {
       implements Analysis<List<String>> {
     @Override
     public List<String> run() {
-      PolicySet loaded = EffectivePolicies.requireAnnotations(EffectivePolicies.of(policies));
-      return EffectivePolicies.warnings(Cibs.observe(cib, loaded));
+      return EffectivePolicies.check(policies, loaded -> Cibs.observe(cib, loaded));
     }
   }
 

@@ -129,6 +129,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     return member.leads();
   }
 
+  /** Like {@link #leads}, but also true for an isolated leader. */
+  public boolean claimsLeadership() {
+    return member.currentLeader().equals(Optional.of(node()));
+  }
+
   /** Returns the CIB of the member's controller; empty unless it is a leader. */
   public Optional<Element> workingCib() {
     return member instanceof Member voter ? voter.workingCib() : Optional.empty();

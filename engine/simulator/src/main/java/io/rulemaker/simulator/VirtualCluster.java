@@ -234,12 +234,17 @@ public final class VirtualCluster {
 
   /** Returns a scheduler with the policy files that a CIB does not record as disabled. */
   public Scheduler scheduler(Element cib) {
+    return new Scheduler(policiesFor(cib));
+  }
+
+  /** Returns the policies that are active with a CIB. */
+  public PolicySet policiesFor(Element cib) {
     List<PolicySource> sources = new ArrayList<>(ConfiguredPolicies.of(cib));
     sources.addAll(simulatedPolicies.files());
     try {
-      return new Scheduler(simulatedPolicies.compile(PolicyRecord.of(cib).enabled(sources)));
+      return simulatedPolicies.compile(PolicyRecord.of(cib).enabled(sources));
     } catch (PolicyException e) {
-      return new Scheduler(PolicySet.builtIn()); // No leader has disabled the invalid file yet.
+      return PolicySet.builtIn(); // No leader has disabled the invalid file yet.
     }
   }
 

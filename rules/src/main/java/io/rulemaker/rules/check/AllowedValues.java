@@ -32,7 +32,7 @@ public final class AllowedValues {
 
   private static final List<String> QUORUM = List.of("stop", "freeze", "ignore", "demote", "fence");
 
-  private static final List<String> OPERATIONS =
+  static final List<String> OPERATIONS =
       List.of(
           "monitor",
           "start",

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.check;
 
+import com.github.javaparser.ast.expr.FieldAccessExpr;
+import java.util.Optional;
 import static io.rulemaker.rules.check.Expressions.mistake;
 import static io.rulemaker.rules.check.Expressions.source;
 
@@ -128,12 +130,30 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     }
     if (!comparison.isRelational()) {
       rule.refer(type.meaning(), right);
+      namedBy(comparison.left()).ifPresent(kind -> rule.refer(kind, right));
+      namedBy(right).ifPresent(kind -> rule.refer(kind, comparison.left()));
     } else if (type.is(Kind.TEXT)
         && other.is(Kind.TEXT)
         && type.meaning() == null
         && other.meaning() == null) {
       warnAboutTextOrder(right);
     }
+  }
+
+  /** Returns what a field of a fact, or a variable that is bound to one, names. */
+  private Optional<NameKind> namedBy(Expression operand) {
+    Expression plain = Expressions.unwrap(operand);
+    if (plain instanceof FieldAccessExpr access) {
+      return access.getScope().findData(ParsedPolicy.TYPE).flatMap(owner -> NameKind.of(owner.raw(), access.getNameAsString()));
+    }
+    String name = Expressions.name(plain);
+    Scope scope = expressions.scope();
+    if (name != null && scope.subject() != null && scope.subject().fields().contains(name)) {
+      return NameKind.of(scope.subject().raw(), name);
+    }
+    return Optional.ofNullable(scope.get(name))
+        .filter(variable -> variable.match() != null && variable.field() != null)
+        .flatMap(variable -> NameKind.of(variable.match().type().raw(), variable.field()));
   }
 
   /** Warns about {@code <} or {@code >} on strings, unless a literal shows which order is meant. */

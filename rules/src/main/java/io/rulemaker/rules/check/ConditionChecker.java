@@ -47,7 +47,7 @@ import org.drools.mvel.parser.ast.expr.OOPathChunk;
  */
 record ConditionChecker(
     RuleAnalysis rule, Scope scope, boolean required, boolean negated, Set<String> queries) {
-  private static final List<String> ACCUMULATE_FUNCTIONS =
+  static final List<String> ACCUMULATE_FUNCTIONS =
       List.of(
           "average",
           "collectList",
@@ -105,6 +105,12 @@ record ConditionChecker(
   }
 
   private void check(BaseDescr condition) {
+    if (condition != null) {
+      rule.attempt(() -> rule.names.textOf(condition), () -> checkCondition(condition));
+    }
+  }
+
+  private void checkCondition(BaseDescr condition) {
     if (condition instanceof PatternDescr pattern) {
       checkPattern(pattern);
     } else if (condition instanceof EvalDescr eval) {
@@ -192,10 +198,15 @@ record ConditionChecker(
       scope.bind(
           pattern.getIdentifier(), new Variable(type, match, null, false), pattern.getLine());
     }
-    pattern
-        .getDescrs()
-        .forEach(constraint -> checkConstraint(match, (ExprConstraintDescr) constraint));
-    PatternLint.check(rule, match);
+    boolean valid = true;
+    for (BaseDescr constraint : pattern.getDescrs()) {
+      valid &=
+          rule.attempt(
+              constraint::getText, () -> checkConstraint(match, (ExprConstraintDescr) constraint));
+    }
+    if (valid) {
+      PatternLint.check(rule, match);
+    }
   }
 
   /** Checks what follows {@code from}. Returns whether the pattern matches facts in the session. */
@@ -300,6 +311,7 @@ record ConditionChecker(
       RuleAnalysis body = new RuleAnalysis(rule.names, "query '" + query.getName() + "'");
       new ConditionChecker(body, body.scope, false, negated, queries).checkBody(query);
       rule.matchesOfQueries.addAll(body.allMatches());
+      rule.errors.addAll(body.errors);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.check;
 
+import java.util.function.Supplier;
 import static io.rulemaker.rules.check.Expressions.mistake;
 
 import com.github.javaparser.ast.Node;
@@ -67,9 +68,19 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
   private static void check(RuleAnalysis rule, Node block) {
     ConsequenceChecker checker =
         new ConsequenceChecker(rule, new ExpressionChecker(rule, rule.scope.inner()));
-    block.walk(ConsequenceChecker::checkStructure);
-    checker.expressions.parts(block);
-    block.walk(checker::recordAction);
+    List<? extends Node> statements = block instanceof BlockStmt list ? list.getStatements() : List.of(block);
+    for (Node statement : statements) {
+      Supplier<String> code = () -> Expressions.source(statement);
+      Runnable types =
+          () -> {
+            statement.walk(ConsequenceChecker::checkStructure);
+            checker.expressions.parts(statement);
+          };
+      // The type of an inserted variable is unknown if an earlier error has left it unresolved.
+      if (rule.attempt(code, types) && rule.errors.isEmpty()) {
+        rule.attempt(code, () -> statement.walk(checker::recordAction));
+      }
+    }
   }
 
   private static void checkStructure(Node node) {

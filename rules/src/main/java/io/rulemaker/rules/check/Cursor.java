@@ -1,5 +1,6 @@
 package io.rulemaker.rules.check;
 
+import java.util.Optional;
 import io.rulemaker.rules.check.SourceText.Token;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
@@ -20,14 +21,28 @@ import java.util.stream.Stream;
  * @param end the offset after that word or name
  * @param type the type whose fields, constants or methods are meant; null if there is none
  * @param variables the variables that the rule has bound so far
+ * @param names what the string at the position names
+ * @param call the innermost call of a conclusion around the position
  */
-public record Cursor(Place place, int start, int end, Class<?> type, List<String> variables) {
+public record Cursor(
+    Place place, int start, int end, Class<?> type, List<String> variables, Optional<NameKind> names, Optional<Call> call) {
+  /** The functions that can follow the pattern of an {@code accumulate}. */
+  public static final List<String> ACCUMULATE_FUNCTIONS = ConditionChecker.ACCUMULATE_FUNCTIONS;
+
+  private Cursor(Place place, int start, int end) {
+    this(place, start, end, null, List.of(), Optional.empty(), Optional.empty());
+  }
+
   /** The kind of word that is expected. */
   public enum Place {
     /** A comment, a string, or the text outside the conditions and consequence of a rule. */
     NONE,
     /** The quoted name of a rule. */
     RULE_NAME,
+    /** A string that names something in the cluster. */
+    NAME,
+    /** The function of an {@code accumulate}. */
+    ACCUMULATE_FUNCTION,
     /** The type of a pattern. */
     PATTERN,
     /** An expression in a pattern of the {@code type}. */
@@ -74,12 +89,14 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
     }
     source = tokenize(before + "\"");
     int string = source == null ? 0 : source.indexAt(before.length() + 1) - 1;
-    if (string > 0 && source.token(string).isString() && source.token(string - 1).is("rule")) {
-      end = offset + text.substring(offset).split("[\"\r\n]", 2)[0].length();
-      start = from + source.token(string).offset() + 1;
-      return new Cursor(Place.RULE_NAME, start, end, null, List.of());
+    if (string <= 0 || !source.token(string).isString()) {
+      return new Cursor(Place.NONE, start, end);
     }
-    return new Cursor(Place.NONE, start, end, null, List.of());
+    int textStart = from + source.token(string).offset() + 1;
+    int textEnd = offset + text.substring(offset).split("[\"\r\n]", 2)[0].length();
+    return source.token(string - 1).is("rule")
+        ? new Cursor(Place.RULE_NAME, textStart, textEnd)
+        : new Reader(source, string).inString(textStart, textEnd);
   }
 
   private static SourceText tokenize(String text) {
@@ -87,6 +104,23 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
       return new SourceText(text);
     } catch (Mistake e) {
       return null;
+    }
+  }
+
+  /** An open parenthesis, and the separators that have followed it on its level. */
+  private static final class Parenthesis {
+    /** The word before the parenthesis. */
+    final String name;
+
+    /** The type whose constructor or method it calls; null if there is none. */
+    final Class<?> owner;
+
+    int commas;
+    int semicolons;
+
+    Parenthesis(String name, Class<?> owner) {
+      this.name = name;
+      this.owner = owner;
     }
   }
 
@@ -100,6 +134,9 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
 
     /** The record type of each variable; null for other variables. */
     private final Map<String, Class<?>> variables = new LinkedHashMap<>();
+
+    /** The open parentheses, in the order of {@link #open}. */
+    private final Deque<Parenthesis> parentheses = new ArrayDeque<>();
 
     private String section = "";
 
@@ -120,12 +157,22 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
         boolean option = source.token(at - 2).is(".") && source.token(at - 3).is(")");
         open.push(
             option && completed != null ? completed.getSimpleName() : source.token(at - 1).text());
+        String name = source.token(at - 1).text();
+        Class<?> owner =
+            option ? completed : record(source.token(at - 2).is(".") ? source.token(at - 3).text() : name);
+        parentheses.push(new Parenthesis(name, owner));
+      } else if (token.is(",") && !open.isEmpty()) {
+        parentheses.peek().commas++;
+      } else if (token.is(";") && !open.isEmpty()) {
+        parentheses.peek().semicolons++;
       } else if (token.is(")") && !open.isEmpty()) {
+        parentheses.pop();
         completed = record(open.pop());
       } else if (token.text().matches("when|end|query") && open.isEmpty()
           || token.is("then") && (open.isEmpty() || source.token(at - 1).line() < token.line())) {
         section = token.text();
         open.clear();
+        parentheses.clear();
       } else if (token.text().startsWith("$") && source.token(at + 1).is(":")) {
         variables.put(token.text(), record(source.token(at + 2).text()));
       }
@@ -150,12 +197,10 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
         type = type != null ? type : back(2).equals(")") ? completed : variables.get(back(2));
       } else if (section.equals("then")) {
         place = back(1).equals("new") ? Place.CONCLUSION : Place.EXPRESSION;
+      } else if (inAccumulate()) {
+        place = parentheses.peek().semicolons > 1 ? Place.EXPRESSION : Place.ACCUMULATE_FUNCTION;
       } else {
-        type =
-            open.stream()
-                .<Class<?>>flatMap(name -> Stream.ofNullable(record(name)))
-                .findFirst()
-                .orElse(null);
+        type = patternType();
         Class<?> compared = type == null ? null : comparedEnum(type);
         if (compared != null) {
           type = compared;
@@ -165,23 +210,58 @@ public record Cursor(Place place, int start, int end, Class<?> type, List<String
               type != null ? Place.CONSTRAINT : expectsPattern() ? Place.PATTERN : Place.EXPRESSION;
         }
       }
-      return new Cursor(place, start, end, type, List.copyOf(variables.keySet()));
+      return new Cursor(place, start, end, type, List.copyOf(variables.keySet()), Optional.empty(), call());
+    }
+
+    /** Returns the cursor in the string that is the current token. */
+    Cursor inString(int start, int end) {
+      Class<?> fact = patternType();
+      Optional<NameKind> names =
+          section.equals("then")
+              ? Optional.ofNullable(parentheses.peek()).flatMap(Reader::call).flatMap(Call::names)
+              : comparedField().filter(field -> fact != null).flatMap(field -> NameKind.of(fact, field));
+      return new Cursor(names.isPresent() ? Place.NAME : Place.NONE, start, end, null, List.of(), names, call());
+    }
+
+    private Optional<Call> call() {
+      return parentheses.stream()
+          .filter(each -> section.equals("then"))
+          .flatMap(each -> call(each).stream())
+          .findFirst();
+    }
+
+    private static Optional<Call> call(Parenthesis at) {
+      return Optional.ofNullable(at.owner).flatMap(type -> Call.of(type, at.name, at.commas));
+    }
+
+    private Class<?> patternType() {
+      return open.stream().<Class<?>>flatMap(name -> Stream.ofNullable(record(name))).findFirst().orElse(null);
+    }
+
+    /** Returns whether the position follows the pattern of an {@code accumulate}. */
+    private boolean inAccumulate() {
+      Parenthesis inner = parentheses.peek();
+      return inner != null && inner.name.matches("accumulate|acc") && inner.commas + inner.semicolons > 0;
     }
 
     private boolean expectsPattern() {
       return open.isEmpty() || QUANTIFIERS.contains(open.peek()) || !open.peek().matches("\\w+");
     }
 
-    /** Returns the type of the field before {@code ==}, {@code !=} or {@code in}, if an enum. */
-    private Class<?> comparedEnum(Class<?> fact) {
+    /** Returns the field before {@code ==}, {@code !=} or {@code in}. */
+    private Optional<String> comparedField() {
       int operator = 1;
       while ("in".equals(open.peek()) && !back(operator).equals("in")) {
         operator++;
       }
       String field = back(back(operator + 1).equals("not") ? operator + 2 : operator + 1);
-      return !back(operator).matches("==|!=|in")
-          ? null
-          : Stream.of(fact.getRecordComponents())
+      return back(operator).matches("==|!=|in") ? Optional.of(field) : Optional.empty();
+    }
+
+    /** Returns the type of the compared field, if it is an enum. */
+    private Class<?> comparedEnum(Class<?> fact) {
+      String field = comparedField().orElse("");
+      return Stream.of(fact.getRecordComponents())
               .filter(each -> each.getName().equals(field))
               .<Class<?>>map(RecordComponent::getType)
               .filter(Class::isEnum)

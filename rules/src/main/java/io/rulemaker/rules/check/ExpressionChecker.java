@@ -196,6 +196,8 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     Type subject = name.startsWith("$") ? null : scope.subject();
     if (type != null) {
       return type;
+    } else if (rule.unresolved.contains(name)) {
+      return Type.UNKNOWN;
     } else if (name.equals("INFINITY")) {
       throw mistake(expression, "'INFINITY' is not defined in policies; write 1000000 or -1000000");
     } else if (scope.whyHidden(name) != null) {
@@ -317,8 +319,9 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
   private Type binary(BinaryExpr binary) {
     String operator = binary.getOperator().asString();
     if (Expressions.isLogical(binary)) {
-      condition(binary.getLeft());
-      condition(binary.getRight());
+      for (Expression operand : List.of(binary.getLeft(), binary.getRight())) {
+        rule.attempt(() -> source(operand), () -> condition(operand));
+      }
       return Type.BOOLEAN;
     }
     Type left = type(binary.getLeft());

@@ -140,6 +140,13 @@ final class Names {
     }
   }
 
+  /** Returns the text of a condition, or an empty one if the parser has not recorded its place. */
+  String textOf(BaseDescr condition) {
+    int end = Math.min(condition.getEndCharacter(), policy.text().length());
+    int start = condition.getStartCharacter();
+    return start < 0 || end < start ? "" : policy.text().substring(start, end);
+  }
+
   boolean overridesBuiltIn() {
     return Vocabulary.isBuiltInPackage(policy.descriptor().getName());
   }

@@ -24,6 +24,9 @@ public final class PolicyChecker {
   /** The package of a file that declares none. */
   private static final String DEFAULT_PACKAGE = "policies";
 
+  /** Each syntax error makes the checker parse the file again. */
+  private static final int MAX_SYNTAX_ERRORS = 5;
+
   private final SourceText source;
   private final PackageDescr file;
   private final Set<Diagnostic> problems = new LinkedHashSet<>();
@@ -38,6 +41,9 @@ public final class PolicyChecker {
 
   private final List<RuleAnalysis> analyses = new ArrayList<>();
 
+  /** The names in all rules, including the invalid ones. */
+  private final Set<Reference> references = new LinkedHashSet<>();
+
   private PolicyChecker(SourceText source, ParsedPolicy parsed, BuiltInPackage builtIn) {
     this.source = source;
     this.file = parsed.descriptor();
@@ -51,22 +57,35 @@ public final class PolicyChecker {
    * @param builtInTexts the texts of all built-in policies
    */
   public static CheckedPolicy check(String text, Collection<String> builtInTexts) {
+    return check(text, builtInTexts, List.of());
+  }
+
+  /** Checks a text from which the rules with the given syntax errors have been removed. */
+  private static CheckedPolicy check(
+      String text, Collection<String> builtInTexts, List<Diagnostic> syntaxErrors) {
     Mistake fatal;
     try {
       SourceText source = new SourceText(BuiltInPackage.withCurrentFactNames(text));
       ParsedPolicy parsed = PolicyParser.parse(source);
       BuiltInPackage builtIn = new BuiltInPackage(parsed.descriptor().getName(), builtInTexts);
       PolicyChecker checker = new PolicyChecker(source, parsed, builtIn);
+      checker.problems.addAll(syntaxErrors);
       PolicySummary summary = checker.check();
       return new CheckedPolicy(
-          sorted(checker.problems), sorted(checker.warnings), Optional.of(parsed), summary);
+          sorted(checker.problems), sorted(checker.warnings), syntaxErrors.isEmpty() ? Optional.of(parsed) : Optional.empty(), summary);
     } catch (Mistake mistake) {
       fatal = mistake;
     } catch (StackOverflowError e) {
       fatal = new Mistake(1, "an expression is too long or nested too deeply; simplify it");
     }
+    List<Diagnostic> errors = new ArrayList<>(syntaxErrors);
+    errors.add(fatal.diagnostic());
+    Optional<String> rest = RuleBlocks.without(text, fatal.diagnostic().line());
+    if (rest.isPresent() && errors.size() < MAX_SYNTAX_ERRORS) {
+      return check(rest.get(), builtInTexts, errors);
+    }
     PolicySummary empty = new PolicySummary(DEFAULT_PACKAGE, Set.of(), List.of(), List.of());
-    return new CheckedPolicy(List.of(fatal.diagnostic()), List.of(), Optional.empty(), empty);
+    return new CheckedPolicy(sorted(errors), List.of(), Optional.empty(), empty);
   }
 
   /** Summarizes the rules of a built-in package. */
@@ -144,6 +163,8 @@ public final class PolicyChecker {
   private void analyze(FunctionDescr function) {
     RuleAnalysis analysis = new RuleAnalysis(names, "function '" + function.getName() + "'");
     attempt(() -> ConsequenceChecker.checkFunction(analysis, function));
+    problems.addAll(analysis.errors);
+    references.addAll(analysis.references);
     analyses.add(analysis);
   }
 
@@ -155,7 +176,9 @@ public final class PolicyChecker {
           ConditionChecker.check(analysis, rule);
           ConsequenceChecker.checkRule(analysis, rule);
         };
-    boolean valid = !Declarations.isEnabled(rule) || attempt(check);
+    boolean valid = !Declarations.isEnabled(rule) || (attempt(check) && analysis.errors.isEmpty());
+    problems.addAll(analysis.errors);
+    references.addAll(analysis.references);
     if (valid) {
       analyses.add(analysis);
     }
@@ -218,19 +241,11 @@ public final class PolicyChecker {
             summaries.add(summary(rule, analysis, flow));
           }
         });
-    List<Reference> references =
-        names.overridesBuiltIn()
-            ? List.of()
-            : analyses.stream()
-                .flatMap(each -> each.references.stream())
-                .distinct()
-                .sorted(Comparator.comparingInt(Reference::line))
-                .toList();
+    List<Reference> byLine = references.stream().sorted(Comparator.comparingInt(Reference::line)).toList();
     return new PolicySummary(
         packageName(),
         new TreeSet<>(names.declared().keySet()),
-        List.copyOf(summaries),
-        references);
+        List.copyOf(summaries), names.overridesBuiltIn() ? List.of() : byLine);
   }
 
   private Rule summary(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {

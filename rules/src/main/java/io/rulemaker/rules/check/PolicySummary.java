@@ -13,7 +13,7 @@ import java.util.Set;
  * @param declaredTypes the types that the file declares
  * @param rules the rules in file order, including disabled ones. Queries and unmodified copies of
  *     built-in rules are omitted.
- * @param references the literal node and resource names in enabled rules
+ * @param references the literal names of nodes, resources, attributes and so on in enabled rules
  */
 public record PolicySummary(
     String packageName, Set<String> declaredTypes, List<Rule> rules, List<Reference> references) {
@@ -75,11 +75,9 @@ public record PolicySummary(
       String type, int line, Map<String, String> constants, boolean computed, boolean logical) {}
 
   /**
-   * A string literal that names a node or a resource.
-   *
-   * @param kind {@code node} or {@code resource}
+   * A string literal that names something in a cluster.
    */
-  public record Reference(String kind, String name, int line) {}
+  public record Reference(NameKind kind, String name, int line) {}
 
   /** Returns whether the file overrides built-in rules rather than supplementing them. */
   public boolean overridesBuiltIn() {
@@ -110,22 +108,5 @@ public record PolicySummary(
             .anyMatch(Vocabulary::affectsStatus);
   }
 
-  /** Reports the nodes and resources that the rules name but the cluster does not have. */
-  public List<Diagnostic> unknownNames(Collection<String> nodes, Collection<String> resources) {
-    return references.stream()
-        .flatMap(each -> unknown(each, each.kind().equals("node") ? nodes : resources).stream())
-        .toList();
-  }
-
-  private List<Diagnostic> unknown(Reference reference, Collection<String> names) {
-    if (names.stream().anyMatch(reference.name()::equalsIgnoreCase)) {
-      return List.of();
-    }
-    String examples = String.join(", ", names.stream().sorted().limit(10).toList());
-    String fallback = examples.isEmpty() ? "configure it first" : "configured: " + examples;
-    String remedy = WordSuggester.proposal(reference.name(), names, fallback);
-    String problem =
-        "the cluster has no %s '%s'; %s".formatted(reference.kind(), reference.name(), remedy);
-    return List.of(new Diagnostic(reference.line(), problem));
-  }
+  
 }

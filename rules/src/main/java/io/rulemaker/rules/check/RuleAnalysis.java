@@ -1,5 +1,7 @@
 package io.rulemaker.rules.check;
 
+import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
@@ -74,6 +76,14 @@ final class RuleAnalysis {
    */
   final List<Match> matchesOfQueries = new ArrayList<>();
 
+  final Set<Diagnostic> errors = new LinkedHashSet<>();
+
+  /** The variables of invalid parts, whose types are unknown. */
+  final Set<String> unresolved = new HashSet<>();
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\w+|\\b\\w++(?=\\s*(:|=(?!=)))");
+
+  private int failures;
   private final String subject;
 
   /** Starts an analysis. Each message is prefixed with the subject, such as {@code rule 'name'}. */
@@ -127,8 +137,32 @@ final class RuleAnalysis {
    * is "node", "resource", or null if the value names neither.
    */
   void refer(String meaning, Expression value) {
-    if (meaning != null && Expressions.literal(value) instanceof String name && !name.isEmpty()) {
-      references.add(new Reference(meaning, name, ParsedPolicy.line(value)));
+    if (meaning != null) {
+      refer(NameKind.ofMeaning(meaning), value);
     }
+  }
+
+  void refer(NameKind kind, Expression value) {
+    if (Expressions.literal(value) instanceof String name && !name.isEmpty()) {
+      references.add(new Reference(kind, name, ParsedPolicy.line(value)));
+    }
+  }
+
+  /**
+   * Checks a part of the rule, and records its error so that the other parts are still checked.
+   *
+   * @param code the part's text. If it is invalid, its variables cause no further errors.
+   * @return whether the part has no errors
+   */
+  boolean attempt(Supplier<String> code, Runnable check) {
+    int before = failures;
+    try {
+      check.run();
+    } catch (Mistake mistake) {
+      failures++;
+      errors.add(mistake.diagnostic());
+      VARIABLE.matcher(code.get()).results().forEach(name -> unresolved.add(name.group()));
+    }
+    return failures == before;
   }
 }

@@ -1,5 +1,8 @@
 package io.rulemaker.scenarios.explore;
 
+import io.rulemaker.common.thread.Lookahead;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
@@ -113,14 +116,15 @@ public final class Explorer {
     int runs = 0;
     int failedRuns = 0;
     int steps = 0;
-    while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
-      Run run = randomRun(seeds.split());
-      attempt(run);
+    try (Lookahead<Run> attempted = new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).iterator())) {
+      while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
+      Run run = attempted.next();
       record(run, ++runs);
       failedRuns += run.failure().isPresent() ? 1 : 0;
       steps += run.steps().size();
       run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
       neverRan.retainAll(run.neverRan());
+    }
     }
     Set<String> attributes =
         space.faults().contains(Fault.ATTRIBUTE) ? space.attributes().keySet() : Set.of();
@@ -133,6 +137,13 @@ public final class Explorer {
         intended,
         runs == 0 ? Set.of() : neverRan,
         runs == 0 ? List.of() : UnsetAttribute.affecting(baseline.lastState(), neverRan));
+  }
+
+  private Supplier<Run> task(Run run) {
+    return () -> {
+      attempt(run);
+      return run;
+    };
   }
 
   private SearchSpace space() throws ScenarioException {

@@ -80,6 +80,11 @@ final class Run implements ReplayListener {
   }
 
   @Override
+  public boolean showsDetails() {
+    return false;
+  }
+
+  @Override
   public void checked(Check check) {
     if (!check.met() && failure == null) {
       failure = check;

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.explore;
 
+import io.rulemaker.scenarios.RepeatedSteps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -85,7 +86,7 @@ public final class StartingPoint {
    */
   public static StartingPoint ofScenario(Path file, Invariants invariants)
       throws YamlException, ScenarioException {
-    YamlFile yaml = ForeignFiles.readYaml(file);
+    YamlFile yaml = RepeatedSteps.expand(file, ForeignFiles.readYaml(file));
     Scenario scenario = ScenarioReader.bind(file, yaml);
     if (invariants != null && yaml.has("/" + INVARIANTS)) {
       throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");

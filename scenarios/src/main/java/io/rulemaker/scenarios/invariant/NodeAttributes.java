@@ -73,6 +73,13 @@ public final class NodeAttributes {
     Set<String> names = new TreeSet<>(of(cib).keySet());
     names.addAll(readBy(policies, cib).keySet());
     names.addAll(readBy(ConfiguredPolicies.of(cib), cib).keySet());
+    names.addAll(setBy(scenario));
+    return names;
+  }
+
+  /** Returns the attributes that the steps of a scenario set. */
+  public static Set<String> setBy(Scenario scenario) {
+    Set<String> names = new TreeSet<>();
     for (Scenario.Step step : scenario.steps()) {
       for (StepAction action : step.actions()) {
         if (action instanceof StepAction.SetNodeAttribute set) {

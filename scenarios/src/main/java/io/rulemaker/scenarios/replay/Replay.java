@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
@@ -51,6 +53,7 @@ public final class Replay {
 
   private final StepLog log = new StepLog(this::timeMs);
   private final KnownNames names = new KnownNames();
+  private final ReplayWarnings warnings = new ReplayWarnings();
   private final List<Failure> failures = new ArrayList<>();
   private final long startMs;
   private final Element cib;
@@ -61,17 +64,22 @@ public final class Replay {
   private final Interruptions interruptions;
   private final ReplayWatcher watcher;
   private int checks;
+  private PolicySet observedWith;
+  private SchedulerSession observer;
 
   private Replay(Scenario scenario, PolicySet policies, ReplayListener listener)
       throws ScenarioException {
     this.scenario = scenario;
     this.listener = listener;
-    this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
+    this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster(), warnings::add);
     ConfiguredPolicies.removeReplaced(cib.child("configuration"), policies.sources());
     this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
     replaceStoredMembers();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
+    if (!listener.showsDetails() && !expectsReasons(scenario)) {
+      cluster.omitReasons();
+    }
     this.connectivity = new SimulatedConnectivity(cluster.virtual());
     this.runner =
         new StepRunner(
@@ -88,6 +96,10 @@ public final class Replay {
     cluster.virtual().watch(new SimulatedAttributeAgents(cluster.virtual()));
     this.invariants =
         new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
+  }
+
+  private static boolean expectsReasons(Scenario scenario) {
+    return scenario.steps().stream().flatMap(step -> step.expected().stream()).anyMatch(Expectation.Because.class::isInstance);
   }
 
   private static long defaultStartMs(Element cib) {
@@ -135,6 +147,7 @@ public final class Replay {
             failures,
             watcher.disabledPolicies(),
             watcher.policyProblems(),
+ warnings.all(scenario),
             timeMs());
     listener.fired(cluster.firedRules());
     listener.over(result);
@@ -183,7 +196,7 @@ public final class Replay {
     try {
       start();
       View view = view();
-      listener.converged(timeMs(), placements(view));
+      reportPlacements(view);
       noteUnsetAttributes(view.cluster());
       checkPolicies(number, line);
       Optional<Step> next = steps.next(checkInvariants(view, number));
@@ -247,8 +260,9 @@ public final class Replay {
   }
 
   private void start() throws ScenarioException {
-    View recorded = new View(cluster.virtual().scheduler(cib), cib, startMs / 1000);
+    View recorded = view(cib, startMs / 1000);
     names.addAll(recorded.cluster());
+    warnings.observe(recorded.cluster());
     connectivity.configure(recorded.cluster());
     List<String> nodes = recorded.onlineNodes();
     checkNodeSettings(nodes);
@@ -348,8 +362,9 @@ public final class Replay {
 
   private void checkStep(Step step, int number, View view) throws ScenarioException {
     names.addAll(view.cluster());
+    warnings.observe(view.cluster());
     connectivity.configure(view.cluster());
-    listener.converged(timeMs(), placements(view));
+    reportPlacements(view);
     checkPolicies(number, step.line());
     for (ActualState.Violation violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
@@ -367,7 +382,7 @@ public final class Replay {
         .filter(action -> action.ok() && action.task().equals("fence"))
         .forEach(action -> fenced.add(action.node()));
     ExpectationChecker checker =
-        new ExpectationChecker(actualState(), view, cluster.cib(), log, fenced, cluster.quorate());
+        new ExpectationChecker(actualState(), view, view.cib(), log, fenced, cluster.quorate());
     for (Expectation expectation : step.expected()) {
       try {
         names.check(expectation);
@@ -407,18 +422,30 @@ public final class Replay {
   }
 
   private View view() {
-    Element current = cluster.cib();
     Reply.State leader = cluster.state();
+    Element current = leader == null ? cluster.cib() : leader.cib();
     // Evaluate time conditions on the leader's wall clock, which a scenario can shift.
     long nowSeconds =
         leader == null
             ? cluster.virtual().time().nowSeconds()
             : cluster.virtual().machine(leader.node()).wallMs() / 1000;
-    return new View(cluster.virtual().scheduler(current), current, nowSeconds);
+    return view(current, nowSeconds);
   }
 
-  private List<ResourceLocation> placements(View view) {
-    return new Placements(cluster.cib(), actualState(), view).all();
+  /** Keeps the session while the policies stay the same, so that only changed facts are matched. */
+  private View view(Element current, long nowSeconds) {
+    PolicySet policies = cluster.virtual().policiesFor(current);
+    if (!policies.equals(observedWith)) {
+      observedWith = policies;
+      observer = new SchedulerSession(new Scheduler(policies));
+    }
+    return new View(observer, current, nowSeconds);
+  }
+
+  private void reportPlacements(View view) {
+    if (listener.showsDetails()) {
+      listener.converged(timeMs(), new Placements(view.cib(), actualState(), view).all());
+    }
   }
 
   private void report(int step, Check check) {

@@ -13,6 +13,20 @@ import java.util.Set;
 
 /** Receives the progress of a replay. Times are in ms since the start of the replay. */
 public interface ReplayListener {
+  /** Ignores everything, which makes a replay faster. */
+  ReplayListener SILENT =
+      new ReplayListener() {
+        @Override
+        public boolean showsDetails() {
+          return false;
+        }
+      };
+
+  /** Returns whether to explain each decision, and to call {@link #converged}. Both are slow. */
+  default boolean showsDetails() {
+    return true;
+  }
+
 
   /** Called once, before the cluster starts. */
   default void begins(Scenario scenario) {}

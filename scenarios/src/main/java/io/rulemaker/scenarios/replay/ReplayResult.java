@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param failures unmet expectations and invariant violations
  * @param disabledPolicies the policy files that failed, whether or not that was expected
  * @param policyProblems the conclusions of policies that conflict or are invalid, one line each
+ * @param fileWarnings the likely mistakes in the policies and the configuration
  * @param virtualMs the elapsed virtual time, in ms
  */
 public record ReplayResult(
@@ -27,6 +28,7 @@ public record ReplayResult(
     List<Failure> failures,
     List<DisabledPolicy> disabledPolicies,
     List<String> policyProblems,
+    List<String> fileWarnings,
     long virtualMs) {
 
   /** An unmet expectation, with its line in the scenario file and the number of its step. */

@@ -79,6 +79,7 @@ final class ReplayedCluster {
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
+  private boolean explains = true;
   private long events;
   private Runnable afterEachEvent = () -> {};
 
@@ -137,6 +138,11 @@ final class ReplayedCluster {
     }
   }
 
+  /** Stops explaining decisions, which takes longer than making them. */
+  void omitReasons() {
+    explains = false;
+  }
+
   VirtualCluster virtual() {
     return cluster;
   }
@@ -170,12 +176,13 @@ final class ReplayedCluster {
 
   private Decision decide(
       SchedulerSession session, OscillationDetector detector, ClusterSnapshot snapshot) {
-    var planned = new Planner(session).decide(snapshot, PlacementReasons::new);
-    Decision decision = planned.decision();
+    Planner planner = new Planner(session);
+    var planned = explains ? planner.decide(snapshot, PlacementReasons::new) : null;
+    Decision decision = explains ? planned.decision() : planner.decide(snapshot);
     detector.check(snapshot, decision);
     firedRules.addAll(decision.cluster().userConclusions.rules());
     reasons.put(
-        decision.graph(), ServiceLocations.causes(new Explainer(decision, planned.recorder())));
+        decision.graph(), explains ? ServiceLocations.causes(new Explainer(decision, planned.recorder())) : List.of());
     for (Node node : decision.cluster().nodes) {
       if (node.online() && node.shuttingDown()) {
         unmanagedAtShutdown.put(node.name, unmanagedOn(node, decision));
@@ -210,6 +217,7 @@ final class ReplayedCluster {
   Reply.State state() {
     return cluster.machines().stream()
         .filter(machine -> machine.serves() && machine.service().responds())
+        .filter(machine -> machine.service().claimsLeadership()) // Each query copies the CIB.
         .map(SimulatedMachine::state)
         .filter(state -> state.node().equals(state.leader()))
         .max(

@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.cib.crmsh.AgentProviders;
+import java.util.function.Consumer;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
@@ -24,11 +26,16 @@ public final class ScenarioInput {
    * name} if {@code inline} is null.
    */
   public static Element cib(String name, String inline) throws ScenarioException {
+    return cib(name, inline, warning -> {});
+  }
+
+  /** Like {@link #cib(String, String)}, and reports the lines that may be lost commands. */
+  static Element cib(String name, String inline, Consumer<String> warnings) throws ScenarioException {
     try {
       Element document =
           inline == null
-              ? ClusterReader.read(Path.of(name), Status.NONE)
-              : ClusterReader.parse(inline, name, Status.NONE);
+              ? ClusterReader.read(Path.of(name), Status.NONE, AgentProviders.NONE_INSTALLED, warnings)
+              : ClusterReader.parse(inline, name, Status.NONE, warnings);
       SchemaUpgrade.upgrade(document, notice -> {});
       List<String> errors = TimeoutCheck.errors(document, LossDetection.MIN_MS);
       if (!errors.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
@@ -24,13 +26,13 @@ import java.util.stream.Stream;
 /** The cluster's own view of its state, read from the status and configuration in its CIB. */
 record View(Element cib, Cluster cluster) {
 
-  View(Scheduler scheduler, Element cib, long nowSeconds) {
+  View(SchedulerSession scheduler, Element cib, long nowSeconds) {
     this(cib, observe(scheduler, new ClusterSnapshot(cib, nowSeconds)));
   }
 
-  private static Cluster observe(Scheduler scheduler, ClusterSnapshot snapshot) {
+  private static Cluster observe(SchedulerSession scheduler, ClusterSnapshot snapshot) {
     try {
-      return scheduler.observe(snapshot);
+      return scheduler.observe(snapshot, PlacementRecorder.NONE);
     } catch (PolicyFailure e) {
       // Use the built-in policies; the leader will disable the failing file in its next decision.
       return new Scheduler(PolicySet.builtIn()).observe(snapshot);

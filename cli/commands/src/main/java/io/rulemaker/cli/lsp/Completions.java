@@ -1,5 +1,8 @@
 package io.rulemaker.cli.lsp;
 
+import io.rulemaker.rules.check.NameKind;
+import io.rulemaker.rules.check.ClusterNames;
+import java.util.function.Supplier;
 import io.rulemaker.common.BundledFiles;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySource;
@@ -65,10 +68,15 @@ final class Completions {
   }
 
   /** Returns the words that fit at a position in a policy. */
-  Stream<Word> at(Cursor cursor, String policy) {
+  Stream<Word> at(Cursor cursor, String policy, Supplier<ClusterNames> cluster) {
     Class<?> type = cursor.type();
     return switch (cursor.place()) {
       case NONE -> Stream.of();
+      case NAME -> {
+        NameKind kind = cursor.names().orElseThrow();
+        yield cluster.get().of(kind).stream().map(name -> new Word(name, CompletionItemKind.Value, kind.term(), ""));
+      }
+      case ACCUMULATE_FUNCTION -> Cursor.ACCUMULATE_FUNCTIONS.stream().map(name -> new Word(name, CompletionItemKind.Function, "accumulate function", ""));
       case RULE_NAME -> {
         List<Word> own = rulesInPackageOf(policy);
         yield (own.isEmpty() ? rules : own).stream();
@@ -89,8 +97,8 @@ final class Completions {
   /** Returns the documented word at a position in a policy. */
   Optional<Word> describe(Cursor cursor, String policy) {
     String label = policy.substring(cursor.start(), cursor.end());
-    Class<?> type = cursor.place() == Cursor.Place.NONE ? null : Vocabulary.find(label);
-    return Stream.concat(at(cursor, policy), Stream.ofNullable(type).map(this::type))
+    Class<?> type = cursor.place() == Cursor.Place.NONE || cursor.place() == Cursor.Place.NAME ? null : Vocabulary.find(label);
+    return Stream.concat(at(cursor, policy, ClusterNames::new), Stream.ofNullable(type).map(this::type))
         .filter(word -> word.label.equals(label) && !word.documentation.isEmpty())
         .findFirst();
   }

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.lsp;
 
+import io.rulemaker.rules.check.ClusterNames;
+import java.util.stream.Stream;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.check.CheckedPolicy;
 import io.rulemaker.rules.check.Diagnostic;
@@ -35,22 +37,22 @@ record Finding(Range range, DiagnosticSeverity severity, String message, String 
   private static final String FILE = "policy";
 
   /** Returns what the checker finds. It only parses the text, and runs no code of the policy. */
-  static List<Finding> ofChecker(Document document) {
+  static List<Finding> ofChecker(Document document, ClusterNames names) {
     CheckedPolicy policy = PolicyChecker.check(document.text, BuiltInTexts.all().values());
-    return of(document, policy.problems(), policy.warnings(), policy.summary());
+    return of(document, policy.problems(), policy.warnings(), policy.summary(), names);
   }
 
   /** Returns all findings of {@code policy check}, including those of the compiler. */
-  static List<Finding> ofCompiler(Document document, PolicyCompiler compiler) {
+  static List<Finding> ofCompiler(Document document, PolicyCompiler compiler, ClusterNames names) {
     PolicyArtifact policy = compiler.compile(List.of(document.text)).get(0);
-    return of(document, policy.problems(), policy.warnings(), policy.summary());
+    return of(document, policy.problems(), policy.warnings(), policy.summary(), names);
   }
 
   private static List<Finding> of(
       Document document,
       List<Diagnostic> problems,
       List<Diagnostic> warnings,
-      PolicySummary summary) {
+      PolicySummary summary, ClusterNames names) {
     List<Diagnostic> errors = new ArrayList<>(problems);
     if (errors.isEmpty()) {
       for (String problem : PolicySetChecker.problems(Map.of(FILE, summary))) {
@@ -63,8 +65,11 @@ record Finding(Range range, DiagnosticSeverity severity, String message, String 
     }
     DiagnosticSeverity severity =
         errors.isEmpty() ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error;
-    return (errors.isEmpty() ? warnings : errors)
-        .stream().map(each -> locate(document, each, severity)).toList();
+    List<Diagnostic> unknown = summary == null ? List.of() : names.check(summary);
+    return Stream.concat(
+            (errors.isEmpty() ? warnings : errors).stream().map(each -> locate(document, each, severity)),
+            unknown.stream().map(each -> locate(document, each, DiagnosticSeverity.Warning)))
+        .toList();
   }
 
   private static Finding locate(Document document, Diagnostic found, DiagnosticSeverity severity) {

@@ -32,8 +32,10 @@ final class OpenPolicies implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor();
   private final PolicyCompiler compiler;
   private final LanguageClient client;
+  private final ProjectClusters clusters;
 
-  OpenPolicies(PolicyCompiler compiler, LanguageClient client) {
+  OpenPolicies(PolicyCompiler compiler, LanguageClient client, ProjectClusters clusters) {
+    this.clusters = clusters;
     this.compiler = compiler;
     this.client = client;
   }
@@ -58,11 +60,11 @@ final class OpenPolicies implements AutoCloseable {
     documents.put(document.uri, document);
     checks.execute(
         () -> {
-          examine(document, Finding::ofChecker);
+          examine(document, it -> Finding.ofChecker(it, clusters.namesFor(it.uri)));
           if (findings(document.uri).stream()
               .noneMatch(it -> it.severity() == DiagnosticSeverity.Error)) {
             compilations.schedule(
-                () -> examine(document, it -> Finding.ofCompiler(it, compiler)),
+                () -> examine(document, it -> Finding.ofCompiler(it, compiler, clusters.namesFor(it.uri))),
                 COMPILE_DELAY_MS,
                 TimeUnit.MILLISECONDS);
           }

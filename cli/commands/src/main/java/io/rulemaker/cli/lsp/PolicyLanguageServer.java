@@ -1,5 +1,15 @@
 package io.rulemaker.cli.lsp;
 
+import org.eclipse.lsp4j.MessageType;
+import org.eclipse.lsp4j.MessageParams;
+import org.eclipse.lsp4j.DefinitionParams;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.SignatureHelpOptions;
+import org.eclipse.lsp4j.SignatureHelpParams;
+import org.eclipse.lsp4j.SignatureHelp;
+import io.rulemaker.rules.PolicySource;
+import java.nio.file.Path;
+import java.util.Optional;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rulemaker.rules.check.Cursor;
@@ -45,22 +55,26 @@ public final class PolicyLanguageServer {
   private final Completions completions = new Completions();
   private final Connection connection;
   private final OpenPolicies policies;
+  private final ProjectClusters clusters;
+  private final BuiltInFiles builtInFiles = new BuiltInFiles();
   private boolean shutDown;
 
-  private PolicyLanguageServer(InputStream in, OutputStream out, PolicyCompiler compiler) {
+  private PolicyLanguageServer(InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
     connection = new Connection(this, in, out);
-    policies = new OpenPolicies(compiler, connection.client());
+    clusters = new ProjectClusters(cluster, problem -> connection.client().showMessage(new MessageParams(MessageType.Warning, problem)));
+    policies = new OpenPolicies(compiler, connection.client(), clusters);
   }
 
   /**
    * Serves an editor until it sends {@code exit} or closes the input.
    *
    * @param compiler compiles the text in the editor, which can run code, so it must be confined
+   * @param cluster the file with the names that policies use; empty to take those of scenarios
    * @return whether the editor requested a shutdown first, as the protocol requires
    */
-  public static boolean serve(InputStream in, OutputStream out, PolicyCompiler compiler) {
-    PolicyLanguageServer server = new PolicyLanguageServer(in, out, compiler);
-    try (server.policies) {
+  public static boolean serve(InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
+    PolicyLanguageServer server = new PolicyLanguageServer(in, out, compiler, cluster);
+    try (server.policies; server.builtInFiles) {
       server.connection.listen();
       return server.shutDown;
     }
@@ -76,6 +90,8 @@ public final class PolicyLanguageServer {
     features.setTextDocumentSync(sync);
     features.setCompletionProvider(new CompletionOptions(false, List.of(".", "\"", "$")));
     features.setHoverProvider(true);
+    features.setSignatureHelpProvider(new SignatureHelpOptions(List.of("(", ",")));
+    features.setDefinitionProvider(true);
     features.setCodeActionProvider(true);
     return completedFuture(new InitializeResult(features, new ServerInfo("rulemaker")));
   }
@@ -98,7 +114,9 @@ public final class PolicyLanguageServer {
   @JsonNotification("textDocument/didOpen")
   public void didOpen(DidOpenTextDocumentParams params) {
     TextDocumentItem item = params.getTextDocument();
-    policies.update(new Document(item.getUri(), item.getVersion(), item.getText()));
+    if (!builtInFiles.contains(item.getUri())) {
+      policies.update(new Document(item.getUri(), item.getVersion(), item.getText()));
+    }
   }
 
   /** Accepts a change, which contains the whole text. */
@@ -123,7 +141,7 @@ public final class PolicyLanguageServer {
     Cursor cursor = Cursor.at(document.text, offset);
     Range typed = document.range(params.getPosition(), cursor.start(), offset);
     return completedFuture(
-        completions.at(cursor, document.text).map(word -> item(word, typed)).toList());
+        completions.at(cursor, document.text, () -> clusters.namesFor(document.uri)).map(word -> item(word, typed)).toList());
   }
 
   private static CompletionItem item(Completions.Word word, Range typed) {
@@ -148,6 +166,27 @@ public final class PolicyLanguageServer {
                 word ->
                     new Hover(new MarkupContent(MarkupKind.MARKDOWN, word.documentation()), range))
             .orElse(null));
+  }
+
+  /** Returns the parameters of the conclusion around a position, or null. */
+  @JsonRequest("textDocument/signatureHelp")
+  public CompletableFuture<SignatureHelp> signatureHelp(SignatureHelpParams params) {
+    Document document = policies.get(params.getTextDocument().getUri());
+    Cursor cursor = Cursor.at(document.text, document.offset(params.getPosition()));
+    return completedFuture(cursor.call().map(Signatures::of).orElse(null));
+  }
+
+  /** Returns the built-in rule that the rule name at a position overrides. */
+  @JsonRequest("textDocument/definition")
+  public CompletableFuture<List<Location>> definition(DefinitionParams params) {
+    Document document = policies.get(params.getTextDocument().getUri());
+    Cursor cursor = Cursor.at(document.text, document.offset(params.getPosition()));
+    return completedFuture(
+        cursor.place() == Cursor.Place.RULE_NAME
+            ? builtInFiles.find(
+                document.text.substring(cursor.start(), cursor.end()),
+                new PolicySource("", document.text).packageName())
+            : List.of());
   }
 
   /** Offers the suggestions of the diagnostics on the selected lines as quick fixes. */

@@ -69,6 +69,12 @@ public final class Editor {
     return next.getVersion() == version ? next.getDiagnostics() : nextDiagnostics();
   }
 
+  /** Waits for the diagnostics of another document. */
+  List<Diagnostic> diagnosticsOf(String uri) throws InterruptedException {
+    PublishDiagnosticsParams next = published.take();
+    return next.getUri().equals(uri) ? next.getDiagnostics() : diagnosticsOf(uri);
+  }
+
   List<String> complete(Position position) {
     var items = server.getTextDocumentService().completion(new CompletionParams(FILE, position));
     return items.join().getLeft().stream().map(CompletionItem::getLabel).toList();

@@ -1,5 +1,6 @@
 package io.rulemaker.cli.lsp;
 
+import io.rulemaker.rules.check.ClusterNames;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cli.Main;
@@ -41,7 +42,7 @@ class FindingTest {
   }
 
   private static List<Finding> check(String text) {
-    return Finding.ofChecker(new Document("", 0, text));
+    return Finding.ofChecker(new Document("", 0, text), new ClusterNames());
   }
 
   @Test
@@ -89,7 +90,7 @@ class FindingTest {
       int exitCode = Main.run(new String[] {"policy", "check", file.toString()}, console);
 
       List<Finding> findings =
-          Finding.ofCompiler(new Document("", 0, text), PolicyCompilers.current());
+          Finding.ofCompiler(new Document("", 0, text), PolicyCompilers.current(), new ClusterNames());
 
       assertEquals(
           errors.toString().replace("rulemaker: " + file, file.toString()),

@@ -1,5 +1,24 @@
 package io.rulemaker.cli.lsp;
 
+import org.eclipse.lsp4j.DefinitionParams;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.SignatureHelpParams;
+import org.eclipse.lsp4j.SignatureHelp;
+import org.eclipse.lsp4j.CompletionItem;
+import org.eclipse.lsp4j.CompletionParams;
+import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.eclipse.lsp4j.TextDocumentItem;
+import org.eclipse.lsp4j.DidOpenTextDocumentParams;
+import org.eclipse.lsp4j.TextDocumentPositionParams;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.io.TempDir;
+import io.rulemaker.rules.BuiltInTexts;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,7 +66,7 @@ class PolicyLanguageServerTest {
                 PolicyLanguageServer.serve(
                     Channels.newInputStream(requests.source()),
                     Channels.newOutputStream(responses.sink()),
-                    PolicyCompilers.current()),
+                    PolicyCompilers.current(), Optional.empty()),
             task -> new Thread(task).start());
     toServer = Channels.newOutputStream(requests.sink());
     editor = new Editor(Channels.newInputStream(responses.source()), toServer);
@@ -57,6 +76,81 @@ class PolicyLanguageServerTest {
   void disconnect() throws IOException {
     toServer.close();
     session.join();
+  }
+
+  /** Opens a saved policy beside a scenario, and returns the position of {@code |} in it. */
+  private TextDocumentPositionParams openInProject(Path project, String text) throws IOException {
+    Files.writeString(
+        project.resolve("scenario.yaml"),
+        """
+        cluster: |
+          node n1 attributes disk=fast
+          primitive web ocf:heartbeat:Dummy
+        policies: [.]
+        steps: [attribute: {node: n1, name: load, value: 1}]
+        """);
+    String plain = text.replace("|", "");
+    String uri = Files.writeString(project.resolve("a.drl"), plain).toUri().toString();
+    editor.server.getTextDocumentService().didOpen(new DidOpenTextDocumentParams(new TextDocumentItem(uri, "drl", 0, plain)));
+    int line = (int) text.lines().takeWhile(each -> !each.contains("|")).count();
+    int column = text.lines().toList().get(line).indexOf('|');
+    return new TextDocumentPositionParams(new TextDocumentIdentifier(uri), new Position(line, column));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      value = {
+        "Running( resource == \"|\" )!web!n1",
+        "Running( resource == \"web\", node in ( \"a\", \"n|!n1!web",
+        "NodeAttribute( name == \"|!load!web",
+        "ConfiguredResource( agent == \"ocf:|!ocf:heartbeat:Dummy!web",
+        "not OperationFailed( operation == \"|!monitor!web",
+        "then insertLogical( new NodeBan( String.join( \"a\", \"b\" ), \"|!n1!web",
+        "accumulate( Running( $r : resource, node == $n ); $c : |!count!Running",
+        "Number() from accumulate( Running( ), co|!count!Running",
+        "accumulate( Running( ); $c : count( ); |!$c!count"
+      })
+  void completesNamesOfTheProjectAndAccumulateFunctions(
+      String typed, String offered, String absent, @TempDir Path project) throws IOException {
+    var at = openInProject(project, "rule \"r\"\nwhen\n" + typed);
+
+    var items = editor.server.getTextDocumentService().completion(new CompletionParams(at.getTextDocument(), at.getPosition()));
+
+    List<String> labels = items.join().getLeft().stream().map(CompletionItem::getLabel).toList();
+    assertTrue(labels.contains(offered) && !labels.contains(absent), labels::toString);
+  }
+
+  @Test
+  @Timeout(60)
+  void warnsAboutNameThatResemblesOneInTheProject(@TempDir Path project) throws Exception {
+    var at = openInProject(project, POLICY.replace("onlin", "online ) NodeAttribute( name == \"disks|\""));
+
+    List<String> messages = editor.diagnosticsOf(at.getTextDocument().getUri()).stream().map(Diagnostic::toString).toList();
+
+    assertTrue(messages.toString().contains("did you mean 'disk'"), messages::toString);
+  }
+
+  @Test
+  void showsTheSignatureOfAConclusion(@TempDir Path project) throws IOException {
+    var at = openInProject(project, "rule \"r\" when then insertLogical( new NodeBan( \"a,b\", |");
+
+    SignatureHelp help = editor.server.getTextDocumentService().signatureHelp(new SignatureHelpParams(at.getTextDocument(), at.getPosition())).join();
+
+    var signature = help.getSignatures().get(help.getActiveSignature());
+    assertTrue(signature.getLabel().startsWith("NodeBan( String resource, "), signature::getLabel);
+    assertEquals("String node", signature.getParameters().get(help.getActiveParameter()).getLabel().getLeft());
+  }
+
+  @Test
+  void goesToTheBuiltInRuleThatAnOverrideNames(@TempDir Path project) throws IOException {
+    String header = "rule \"" + BuiltInTexts.rules(BuiltInTexts.all().values().iterator().next()).get(0).name();
+    var at = openInProject(project, header + "|\" enabled false when then end");
+
+    Location found = editor.server.getTextDocumentService().definition(new DefinitionParams(at.getTextDocument(), at.getPosition())).join().getLeft().get(0);
+
+    List<String> lines = Files.readAllLines(Path.of(URI.create(found.getUri())));
+    assertTrue(lines.get(found.getRange().getStart().getLine()).startsWith(header));
   }
 
   @Test

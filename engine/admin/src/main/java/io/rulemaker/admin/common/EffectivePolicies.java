@@ -1,5 +1,10 @@
 package io.rulemaker.admin.common;
 
+import java.util.function.Function;
+import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.check.PolicyChecker;
+import io.rulemaker.rules.check.ClusterNames;
+import io.rulemaker.scheduler.policy.PolicyWarnings;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.cib.Element;
@@ -93,10 +98,32 @@ public final class EffectivePolicies {
     if (custom == null) {
       return warnings;
     }
-    List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
+    
     warnings.addAll(custom.missingAnnotations());
-    warnings.addAll(custom.warnings());
-    warnings.addAll(custom.unknownNames(nodes, ResourceNames.all(cluster)));
+    warnings.addAll(PolicyWarnings.of(custom, PolicyWarnings.addNames(new ClusterNames(), cluster)));
     return warnings;
+  }
+
+  /**
+   * Checks policies against a cluster, and returns the warnings. If a policy is invalid, the error
+   * also lists the names that the cluster lacks, so that all mistakes are reported at once.
+   *
+   * @param reader reads the cluster with the given policies
+   */
+  public static List<String> check(List<PolicySource> sources, Function<PolicySet, Cluster> reader) {
+    PolicySet policies;
+    try {
+      policies = requireAnnotations(of(sources));
+    } catch (AdminException invalid) {
+      ClusterNames names = PolicyWarnings.addNames(new ClusterNames(), reader.apply(PolicySet.builtIn()));
+      List<String> lines = new ArrayList<>(List.of(invalid.getMessage()));
+      for (PolicySource source : sources) {
+        names
+            .check(PolicyChecker.check(source.text(), BuiltInTexts.all().values()).summary())
+            .forEach(each -> lines.add(each.in(source.file())));
+      }
+      throw invalid.kind().exception(invalid.getCause(), "%s", String.join("\n", lines));
+    }
+    return warnings(reader.apply(policies));
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.common.yaml;
 
+import java.util.Objects;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.ObjectCodec;
@@ -48,12 +49,30 @@ final class ExpandedYaml {
   private final String name;
   private final List<Event> events = new ArrayList<>();
   private final Map<String, Integer> lines = new HashMap<>();
+  private final Map<String, Node> values = new HashMap<>();
   private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
   private long size;
 
-  ExpandedYaml(String name, String text) throws YamlException {
+  ExpandedYaml(String name, Node document) throws YamlException {
     this.name = name;
-    add(YamlSyntax.compose(name, text), "");
+    add(document, "");
+  }
+
+  /** Returns the document with the given list as the value of a top-level key. */
+  ExpandedYaml withList(String key, List<YamlCopy> items) throws YamlException {
+    List<Node> copies = items.stream().map(item -> item.of(value(item.pointer()))).toList();
+    MappingNode root = (MappingNode) value("");
+    List<NodeTuple> entries =
+        root.getValue().stream()
+            .map(entry -> ((ScalarNode) entry.getKeyNode()).getValue().equals(key)
+                        ? new NodeTuple(entry.getKeyNode(), YamlCopy.withItems(entry.getValueNode(), copies))
+                        : entry)
+            .toList();
+    return new ExpandedYaml(name, new MappingNode(root.getTag(), true, entries, root.getStartMark(), root.getEndMark(), root.getFlowStyle()));
+  }
+
+  private Node value(String pointer) {
+    return Objects.requireNonNull(values.get(pointer), pointer);
   }
 
   /** Returns the line of each key and list item, by its JSON pointer. */
@@ -84,6 +103,7 @@ final class ExpandedYaml {
 
   private void add(Node node, String pointer) throws YamlException {
     lines.putIfAbsent(pointer, YamlSyntax.line(node));
+    values.put(pointer, node);
     size += 1 + open.size() + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
     if (size > MAX_SIZE) {
       throw error(node, "the aliases expand to too many values; use fewer nested aliases");

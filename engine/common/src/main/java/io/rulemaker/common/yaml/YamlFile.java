@@ -82,9 +82,18 @@ public final class YamlFile {
    *     document
    */
   public YamlFile(String name, String text) throws YamlException {
+    this(name, new ExpandedYaml(name, YamlSyntax.compose(name, text)));
+  }
+
+  private YamlFile(String name, ExpandedYaml document) {
     this.name = name;
-    this.document = new ExpandedYaml(name, text);
+    this.document = document;
     this.lines = document.lines();
+  }
+
+  /** Returns the file with the given list as the value of one of its top-level keys. */
+  public YamlFile withList(String key, List<YamlCopy> items) throws YamlException {
+    return new YamlFile(name, document.withList(key, items));
   }
 
   /** Reads and parses a UTF-8 file. */

@@ -122,9 +122,7 @@ final class YamlSyntax {
     if (message.startsWith("Nesting Depth")) {
       return TOO_DEEP;
     }
-    if (message.startsWith("Expected mapping node")) {
-      return "a merge key (<<) must be followed by the alias of a mapping, or a list of them";
-    }
+    
     return message.startsWith("Number of aliases")
         ? "the file has more than " + MAX_ALIASES + " aliases; split it"
         : "invalid YAML: " + message.lines().findFirst().orElse("");
@@ -146,6 +144,9 @@ final class YamlSyntax {
       }
     }
     String problem = String.valueOf(e.getProblem());
+    if (problem.startsWith("Expected mapping node")) {
+      problem = "a merge key (<<) must be followed by the alias of a mapping, or a list of them";
+    }
     String context = e.getContext() == null ? "" : " " + e.getContext();
     return YamlException.at(
         name,
