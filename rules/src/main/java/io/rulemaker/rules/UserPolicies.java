@@ -231,8 +231,8 @@ public final class UserPolicies {
   }
 
   /**
-   * Reports the names that the policies reference but the cluster does not have, as
-   * {@code file:line: problem; remedy}.
+   * Reports the names that the policies reference but the cluster does not have, as {@code
+   * file:line: problem; remedy}.
    */
   public List<String> unknownNames(ClusterNames names) {
     return messages(policy -> names.check(policy.summary()));

@@ -1,11 +1,11 @@
 package io.rulemaker.rules;
 
-import io.rulemaker.rules.check.NameKind;
-import io.rulemaker.rules.check.ClusterNames;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.rules.check.ClusterNames;
+import io.rulemaker.rules.check.NameKind;
 import io.rulemaker.rules.demand.QuorumDemand;
 import io.rulemaker.rules.fact.Quorum;
 import java.util.List;
@@ -111,7 +111,10 @@ class UserPoliciesTest {
     assertEquals(
         expected.isEmpty() ? List.of() : List.of("a.drl:2: " + expected),
         UserPolicies.compile(List.of(new PolicySource("a.drl", drl)))
-            .unknownNames(new ClusterNames().add(NameKind.NODE, List.of("web1", "web2")).add(NameKind.RESOURCE, List.of("db"))));
+            .unknownNames(
+                new ClusterNames()
+                    .add(NameKind.NODE, List.of("web1", "web2"))
+                    .add(NameKind.RESOURCE, List.of("db"))));
   }
 
   @ParameterizedTest

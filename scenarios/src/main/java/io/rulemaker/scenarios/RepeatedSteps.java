@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +62,8 @@ public final class RepeatedSteps {
       JsonNode step = document.at(at);
       boolean block = step.has(FOR_EACH) && step.has(STEPS);
       if (block && step.size() > 2) {
-        throw yaml.error(at, "only 'for-each' can be beside 'steps'; move the other keys into a step");
+        throw yaml.error(
+            at, "only 'for-each' can be beside 'steps'; move the other keys into a step");
       }
       for (Map<String, String> names : repetitions(at, bound)) {
         if (block) {
@@ -83,25 +83,35 @@ public final class RepeatedSteps {
   }
 
   private static String substitute(String text, Map<String, String> names) {
-    return VARIABLE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(names.getOrDefault(match.group(1), match.group())));
+    return VARIABLE
+        .matcher(text)
+        .replaceAll(
+            match -> Matcher.quoteReplacement(names.getOrDefault(match.group(1), match.group())));
   }
 
   /** Returns the values of the variables in each repetition of a step. */
-  private List<Map<String, String>> repetitions(String step, Map<String, String> bound) throws YamlException {
+  private List<Map<String, String>> repetitions(String step, Map<String, String> bound)
+      throws YamlException {
     String at = step + "/" + FOR_EACH;
     JsonNode written = document.at(at);
     List<Map<String, String>> all = List.of(bound);
     if (written.isMissingNode()) {
       return all;
     }
-    List<String> kinds = written.isTextual() ? List.of(written.asText()) : written.propertyStream().map(Map.Entry::getKey).toList();
+    List<String> kinds =
+        written.isTextual()
+            ? List.of(written.asText())
+            : written.propertyStream().map(Map.Entry::getKey).toList();
     if (kinds.isEmpty() || !KINDS.containsAll(kinds)) {
       throw yaml.invalid(at, "must be 'node', 'resource', or a mapping such as {node: [n1, n2]}");
     }
     for (String kind : kinds) {
       List<String> names = names(at, kind, written.path(kind));
       requireFew((long) all.size() * names.size(), at);
-      all = all.stream().flatMap(outer -> names.stream().map(name -> with(outer, kind, name))).toList();
+      all =
+          all.stream()
+              .flatMap(outer -> names.stream().map(name -> with(outer, kind, name)))
+              .toList();
     }
     return all;
   }
@@ -138,7 +148,8 @@ public final class RepeatedSteps {
       // Binding the scenario without its steps checks that it may read the cluster file.
       Scenario scenario = ScenarioReader.bind(file, yaml.withList(STEPS, List.of()));
       try {
-        cib = scenario.cluster() == null
+        cib =
+            scenario.cluster() == null
                 ? ClusterReader.read(Path.of(scenario.clusterName()), Status.NONE)
                 : ClusterReader.parse(scenario.cluster(), scenario.clusterName(), Status.NONE);
       } catch (CibException e) {

@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios;
 
-import java.io.IOException;
 import static io.rulemaker.scenarios.ActionReader.ms;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -15,6 +14,7 @@ import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.StepAction.UsePolicies;
 import io.rulemaker.scenarios.WrittenInvariants.Position;
 import io.rulemaker.simulator.Timing;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,9 +176,8 @@ public final class ScenarioReader {
 
   private static void rejectForeignFiles(Path directory, Written written, YamlFile yaml)
       throws YamlException {
-    
-    Function<String, Stream<Path>> paths =
-        name -> readings(directory.resolve(name));
+
+    Function<String, Stream<Path>> paths = name -> readings(directory.resolve(name));
     Optional<String> problem =
         Stream.concat(
                 written

@@ -1,6 +1,5 @@
 package io.rulemaker.cli;
 
-import java.util.HashMap;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
@@ -10,8 +9,8 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +43,8 @@ final class Batch {
    * @param work runs on any thread and prints nothing. Its result reports on the caller's thread.
    */
   <T> void run(List<T> files, Function<T, Runnable> work) {
-    List<Supplier<Runnable>> tasks = files.stream().<Supplier<Runnable>>map(file -> () -> work.apply(file)).toList();
+    List<Supplier<Runnable>> tasks =
+        files.stream().<Supplier<Runnable>>map(file -> () -> work.apply(file)).toList();
     try (Lookahead<Runnable> reports = new Lookahead<>(tasks.iterator())) {
       int total = files.size();
       for (int done = 1; done <= total; done++) {
@@ -77,7 +77,12 @@ final class Batch {
     StringWriter text = new StringWriter();
     PrintWriter writer = new PrintWriter(text);
     int exitCode = CommandErrorHandling.report(error, new Console(writer, writer));
-    List<String> fresh = text.toString().substring((Program.NAME + ": ").length()).lines().filter(printed::add).toList();
+    List<String> fresh =
+        text.toString()
+            .substring((Program.NAME + ": ").length())
+            .lines()
+            .filter(printed::add)
+            .toList();
     if (!fresh.isEmpty()) {
       console.warn(String.join("\n", fresh));
     }

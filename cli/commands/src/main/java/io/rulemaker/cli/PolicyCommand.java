@@ -1,9 +1,5 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.rules.check.ClusterNames;
-import io.rulemaker.scheduler.policy.PolicyWarnings;
-import io.rulemaker.rules.UserPolicies;
-import java.util.Optional;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
@@ -25,16 +21,17 @@ import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.model.Cluster;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,7 +85,8 @@ final class PolicyCommand {
       EffectivePolicies.check(sources, set -> new Scheduler(set).readConfiguration(snapshot))
           .forEach(output.console::error);
     }
-    Optional<UserPolicies> user = EffectivePolicies.requireAnnotations(EffectivePolicies.of(sources)).user();
+    Optional<UserPolicies> user =
+        EffectivePolicies.requireAnnotations(EffectivePolicies.of(sources)).user();
     if (cluster == null) {
       user.ifPresent(each -> each.warnings().forEach(output.console::error));
     }
@@ -115,12 +113,14 @@ final class PolicyCommand {
       @Option(
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
-              description = "Complete and check names with this CIB or crmsh file (default: the clusters of the policy's scenarios).")
+              description =
+                  "Complete and check names with this CIB or crmsh file (default: the clusters of the policy's scenarios).")
           Path cluster) {
     // As with --watch, the results of a reused process must not reach the disk cache.
     try (ConfinedPolicyCompiler compiler = ConfinedPolicyCompiler.reusingProcess(console::warn)) {
       compiler.startEarly();
-      return PolicyLanguageServer.serve(System.in, System.out, compiler, Optional.ofNullable(cluster))
+      return PolicyLanguageServer.serve(
+              System.in, System.out, compiler, Optional.ofNullable(cluster))
           ? ExitCodes.OK
           : ExitCodes.PROBLEM_FOUND;
     }

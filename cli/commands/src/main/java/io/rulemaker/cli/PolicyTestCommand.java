@@ -1,22 +1,17 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.scenarios.replay.StepSource;
-import io.rulemaker.scheduler.policy.PolicyWarnings;
-import io.rulemaker.rules.check.ClusterNames;
-import io.rulemaker.rules.UserPolicies;
-import java.util.LinkedHashMap;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.compiler.PolicyCompiler;
 import io.rulemaker.rules.compiler.PolicyCompilers;
 import io.rulemaker.scenarios.Scenario;
@@ -27,9 +22,11 @@ import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.replay.ReplayResult;
 import io.rulemaker.scenarios.replay.ScenarioInput;
+import io.rulemaker.scenarios.replay.StepSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -219,11 +216,12 @@ final class PolicyTestCommand implements Callable<Integer> {
           case POLICY -> checkPolicy(ProjectFiles.absolute(file));
           case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root), read);
           case SCENARIO -> runScenario(ScenarioReader.read(file, read::add));
-          case OTHER_YAML -> () -> {
-            String reason = "neither tests nor a scenario";
-            output.console.error("Skipped " + file + ": " + reason);
-            skipped.add(JUnitReport.ofSkipped(file.toString(), file.toString(), reason));
-          };
+          case OTHER_YAML ->
+              () -> {
+                String reason = "neither tests nor a scenario";
+                output.console.error("Skipped " + file + ": " + reason);
+                skipped.add(JUnitReport.ofSkipped(file.toString(), file.toString(), reason));
+              };
         };
       } catch (YamlException | ScenarioException | RuntimeException e) {
         return () -> {
@@ -249,9 +247,11 @@ final class PolicyTestCommand implements Callable<Integer> {
       return filter == null || filter.matcher(file).find() || filter.matcher(name).find();
     }
 
-    private Runnable runUnitTests(Path file, List<Path> policies, WatchedInputs read) throws YamlException {
+    private Runnable runUnitTests(Path file, List<Path> policies, WatchedInputs read)
+        throws YamlException {
       policies.forEach(read::add);
-      List<PolicyTestFile.Outcome> outcomes = new PolicyTestFile(file).run(batch.policies(EffectivePolicies.read(policies)));
+      List<PolicyTestFile.Outcome> outcomes =
+          new PolicyTestFile(file).run(batch.policies(EffectivePolicies.read(policies)));
       return () -> {
         for (PolicyTestFile.Outcome outcome : outcomes) {
           if (isSelected(file.toString(), outcome.name())) {
@@ -269,7 +269,12 @@ final class PolicyTestCommand implements Callable<Integer> {
         return () -> skip(scenario.file(), scenario.title());
       }
       FiredRules fired = new FiredRules(new HashSet<>());
-      ReplayResult result = Replay.run(scenario, batch.policies(ScenarioInput.sources(scenario)), StepSource.of(scenario.steps()), fired);
+      ReplayResult result =
+          Replay.run(
+              scenario,
+              batch.policies(ScenarioInput.sources(scenario)),
+              StepSource.of(scenario.steps()),
+              fired);
       return () -> {
         covered.addAll(fired.rules());
         result.warnings().forEach(output.console::warn);
@@ -281,8 +286,6 @@ final class PolicyTestCommand implements Callable<Integer> {
     private void skip(String file, String name) {
       skipped.add(JUnitReport.ofSkipped(file, name, "does not match --run"));
     }
-
-    
 
     private void add(String file, String name, List<String> failures) {
       testCases.add(JUnitReport.of(file, name, failures));

@@ -67,7 +67,9 @@ final class ProjectFiles {
                       .getFileName()
                       .toString()
                       .matches(
-                          Files.isDirectory(entry) ? "(?!target$)[^.].*" : "[^.].*\\.(drl|(?i:ya?ml))"))
+                          Files.isDirectory(entry)
+                              ? "(?!target$)[^.].*"
+                              : "[^.].*\\.(drl|(?i:ya?ml))"))
           .sorted()
           .flatMap(entry -> in(entry, visited).stream())
           .toList();

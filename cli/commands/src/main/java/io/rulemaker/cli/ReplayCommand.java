@@ -1,7 +1,5 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.rules.PolicySource;
-import java.util.function.Consumer;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
@@ -11,13 +9,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.node.https.TimelinePage;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -37,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -186,7 +185,10 @@ final class ReplayCommand implements Callable<Integer> {
     private ReplayResult replayScenario() throws ScenarioException {
       Scenario scenario = ScenarioReader.read(file, inputs::add);
       Preloader.await();
-      PolicySet active = batch.policies(PolicySource.replace(ScenarioInput.sources(scenario), EffectivePolicies.read(policies)));
+      PolicySet active =
+          batch.policies(
+              PolicySource.replace(
+                  ScenarioInput.sources(scenario), EffectivePolicies.read(policies)));
       StepSource steps = StepSource.of(scenario.steps());
       Consumer<String> print = oneOfSeveral ? lines::add : output::progress;
       ReplayResult result;
@@ -195,7 +197,9 @@ final class ReplayCommand implements Callable<Integer> {
         result = Replay.run(scenario, active, steps, timeline);
         writePage(result.title(), timeline.timeline(), json, json);
       } else if (output.isText()) {
-        result = Replay.run(scenario, active, steps, quiet ? ReplayListener.SILENT : new ReplayPrinter(print));
+        result =
+            Replay.run(
+                scenario, active, steps, quiet ? ReplayListener.SILENT : new ReplayPrinter(print));
       } else {
         result = Replay.run(scenario, active, steps, new ReplayJson(json));
       }

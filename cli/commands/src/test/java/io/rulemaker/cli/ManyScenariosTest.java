@@ -55,7 +55,7 @@ class ManyScenariosTest extends CommandInDirectory {
       value = {
         "{for-each: host, standby: $node}|must be 'node', 'resource'",
         "{for-each: {node: []}, standby: $node}|selects no node",
-        "{for-each: resource, standby: $node}|unknown node '$node'",
+        "{for-each: resource, standby: $node}|'$node' is not configured",
         "{for-each: node, wait: 1s, steps: [wait: 1s]}|beside 'steps'",
         "{for-each: node, stanby: $node}|did you mean 'standby'"
       })
@@ -75,7 +75,11 @@ class ManyScenariosTest extends CommandInDirectory {
     run(0, "replay", "-q", directory.toString());
     assertEquals(
         expected,
-        output.lines().filter(line -> line.startsWith("PASSED")).map(line -> line.split(" +")[1]).toList());
+        output
+            .lines()
+            .filter(line -> line.startsWith("PASSED"))
+            .map(line -> line.split(" +")[1])
+            .toList());
     assertMentions("Finished 10 of 20 files");
   }
 }

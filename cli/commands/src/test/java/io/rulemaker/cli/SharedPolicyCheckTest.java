@@ -53,7 +53,13 @@ class SharedPolicyCheckTest extends CommandInDirectory {
   void testAndReplayWarnLikeCheck() throws IOException {
     writeScenarios();
     String policy = write("typos.drl", TYPOS);
-    run(0, "policy", "check", "-x", write("with.crm", CLUSTER.replace("disk=", "disk2=a disk=")), policy);
+    run(
+        0,
+        "policy",
+        "check",
+        "-x",
+        write("with.crm", CLUSTER.replace("disk=", "disk2=a disk=")),
+        policy);
     assertMentionsOnce(MEANT);
     assertFalse(output.contains("set-by-a-script"), output);
     run(0, "policy", "test", directory.toString());

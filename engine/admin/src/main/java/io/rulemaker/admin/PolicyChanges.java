@@ -15,7 +15,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;

@@ -179,7 +179,10 @@ final class CibParser extends DefaultHandler2 {
         e.getException() instanceof CharConversionException
             ? "invalid bytes for the document's encoding; save the file as UTF-8, or name its"
                 + " encoding in <?xml version=\"1.0\" encoding=\"…\"?>"
-            : "malformed XML (" + oneLine(String.valueOf(e.getMessage())) + "); " + EXPECTED_FORMATS;
+            : "malformed XML ("
+                + oneLine(String.valueOf(e.getMessage()))
+                + "); "
+                + EXPECTED_FORMATS;
     return new CibException(at(e.getLineNumber(), e.getColumnNumber()) + problem, e);
   }
 

@@ -1,6 +1,5 @@
 package io.rulemaker.cib;
 
-import org.xml.sax.InputSource;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
@@ -13,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.xml.sax.InputSource;
 
 /**
  * Reads CIB documents, either plain or compressed with gzip or bzip2. DTDs and external entities

@@ -1,7 +1,6 @@
 package io.rulemaker.rules.check;
 
 import java.lang.reflect.Executable;
-import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,10 @@ public record Call(List<Executable> overloads, int argument) {
   Optional<NameKind> names() {
     return overloads.stream()
         .filter(each -> argument < each.getParameterCount())
-        .flatMap(each -> NameKind.of(each.getDeclaringClass(), each.getParameters()[argument].getName()).stream())
+        .flatMap(
+            each ->
+                NameKind.of(each.getDeclaringClass(), each.getParameters()[argument].getName())
+                    .stream())
         .findFirst();
   }
 }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.NullMarked;
 /** The names that exist in a cluster, against which the strings of a policy are checked. */
 @NullMarked
 public final class ClusterNames {
-  
 
   private final Map<NameKind, SortedSet<String>> names = new EnumMap<>(NameKind.class);
 

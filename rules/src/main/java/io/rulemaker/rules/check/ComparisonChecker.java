@@ -1,15 +1,15 @@
 package io.rulemaker.rules.check;
 
-import com.github.javaparser.ast.expr.FieldAccessExpr;
-import java.util.Optional;
 import static io.rulemaker.rules.check.Expressions.mistake;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.FieldAccessExpr;
 import io.rulemaker.rules.check.Type.Kind;
 import io.rulemaker.rules.event.ClusterEvent;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.PatternSyntaxException;
 
@@ -144,7 +144,10 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
   private Optional<NameKind> namedBy(Expression operand) {
     Expression plain = Expressions.unwrap(operand);
     if (plain instanceof FieldAccessExpr access) {
-      return access.getScope().findData(ParsedPolicy.TYPE).flatMap(owner -> NameKind.of(owner.raw(), access.getNameAsString()));
+      return access
+          .getScope()
+          .findData(ParsedPolicy.TYPE)
+          .flatMap(owner -> NameKind.of(owner.raw(), access.getNameAsString()));
     }
     String name = Expressions.name(plain);
     Scope scope = expressions.scope();

@@ -1,6 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.util.function.Supplier;
 import static io.rulemaker.rules.check.Expressions.mistake;
 
 import com.github.javaparser.ast.Node;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.drools.drl.ast.descr.FunctionDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.mvel.parser.ast.expr.ModifyStatement;
@@ -68,7 +68,8 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
   private static void check(RuleAnalysis rule, Node block) {
     ConsequenceChecker checker =
         new ConsequenceChecker(rule, new ExpressionChecker(rule, rule.scope.inner()));
-    List<? extends Node> statements = block instanceof BlockStmt list ? list.getStatements() : List.of(block);
+    List<? extends Node> statements =
+        block instanceof BlockStmt list ? list.getStatements() : List.of(block);
     for (Node statement : statements) {
       Supplier<String> code = () -> Expressions.source(statement);
       Runnable types =

@@ -1,6 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.util.Optional;
 import io.rulemaker.rules.check.SourceText.Token;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
@@ -8,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,7 +25,13 @@ import java.util.stream.Stream;
  * @param call the innermost call of a conclusion around the position
  */
 public record Cursor(
-    Place place, int start, int end, Class<?> type, List<String> variables, Optional<NameKind> names, Optional<Call> call) {
+    Place place,
+    int start,
+    int end,
+    Class<?> type,
+    List<String> variables,
+    Optional<NameKind> names,
+    Optional<Call> call) {
   /** The functions that can follow the pattern of an {@code accumulate}. */
   public static final List<String> ACCUMULATE_FUNCTIONS = ConditionChecker.ACCUMULATE_FUNCTIONS;
 
@@ -159,7 +165,9 @@ public record Cursor(
             option && completed != null ? completed.getSimpleName() : source.token(at - 1).text());
         String name = source.token(at - 1).text();
         Class<?> owner =
-            option ? completed : record(source.token(at - 2).is(".") ? source.token(at - 3).text() : name);
+            option
+                ? completed
+                : record(source.token(at - 2).is(".") ? source.token(at - 3).text() : name);
         parentheses.push(new Parenthesis(name, owner));
       } else if (token.is(",") && !open.isEmpty()) {
         parentheses.peek().commas++;
@@ -210,7 +218,8 @@ public record Cursor(
               type != null ? Place.CONSTRAINT : expectsPattern() ? Place.PATTERN : Place.EXPRESSION;
         }
       }
-      return new Cursor(place, start, end, type, List.copyOf(variables.keySet()), Optional.empty(), call());
+      return new Cursor(
+          place, start, end, type, List.copyOf(variables.keySet()), Optional.empty(), call());
     }
 
     /** Returns the cursor in the string that is the current token. */
@@ -219,8 +228,11 @@ public record Cursor(
       Optional<NameKind> names =
           section.equals("then")
               ? Optional.ofNullable(parentheses.peek()).flatMap(Reader::call).flatMap(Call::names)
-              : comparedField().filter(field -> fact != null).flatMap(field -> NameKind.of(fact, field));
-      return new Cursor(names.isPresent() ? Place.NAME : Place.NONE, start, end, null, List.of(), names, call());
+              : comparedField()
+                  .filter(field -> fact != null)
+                  .flatMap(field -> NameKind.of(fact, field));
+      return new Cursor(
+          names.isPresent() ? Place.NAME : Place.NONE, start, end, null, List.of(), names, call());
     }
 
     private Optional<Call> call() {
@@ -235,13 +247,18 @@ public record Cursor(
     }
 
     private Class<?> patternType() {
-      return open.stream().<Class<?>>flatMap(name -> Stream.ofNullable(record(name))).findFirst().orElse(null);
+      return open.stream()
+          .<Class<?>>flatMap(name -> Stream.ofNullable(record(name)))
+          .findFirst()
+          .orElse(null);
     }
 
     /** Returns whether the position follows the pattern of an {@code accumulate}. */
     private boolean inAccumulate() {
       Parenthesis inner = parentheses.peek();
-      return inner != null && inner.name.matches("accumulate|acc") && inner.commas + inner.semicolons > 0;
+      return inner != null
+          && inner.name.matches("accumulate|acc")
+          && inner.commas + inner.semicolons > 0;
     }
 
     private boolean expectsPattern() {
@@ -262,11 +279,11 @@ public record Cursor(
     private Class<?> comparedEnum(Class<?> fact) {
       String field = comparedField().orElse("");
       return Stream.of(fact.getRecordComponents())
-              .filter(each -> each.getName().equals(field))
-              .<Class<?>>map(RecordComponent::getType)
-              .filter(Class::isEnum)
-              .findFirst()
-              .orElse(null);
+          .filter(each -> each.getName().equals(field))
+          .<Class<?>>map(RecordComponent::getType)
+          .filter(Class::isEnum)
+          .findFirst()
+          .orElse(null);
     }
   }
 }

@@ -72,7 +72,10 @@ public final class PolicyChecker {
       checker.problems.addAll(syntaxErrors);
       PolicySummary summary = checker.check();
       return new CheckedPolicy(
-          sorted(checker.problems), sorted(checker.warnings), syntaxErrors.isEmpty() ? Optional.of(parsed) : Optional.empty(), summary);
+          sorted(checker.problems),
+          sorted(checker.warnings),
+          syntaxErrors.isEmpty() ? Optional.of(parsed) : Optional.empty(),
+          summary);
     } catch (Mistake mistake) {
       fatal = mistake;
     } catch (StackOverflowError e) {
@@ -241,11 +244,13 @@ public final class PolicyChecker {
             summaries.add(summary(rule, analysis, flow));
           }
         });
-    List<Reference> byLine = references.stream().sorted(Comparator.comparingInt(Reference::line)).toList();
+    List<Reference> byLine =
+        references.stream().sorted(Comparator.comparingInt(Reference::line)).toList();
     return new PolicySummary(
         packageName(),
         new TreeSet<>(names.declared().keySet()),
-        List.copyOf(summaries), names.overridesBuiltIn() ? List.of() : byLine);
+        List.copyOf(summaries),
+        names.overridesBuiltIn() ? List.of() : byLine);
   }
 
   private Rule summary(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {

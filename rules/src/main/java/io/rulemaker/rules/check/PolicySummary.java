@@ -1,6 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,9 +73,7 @@ public record PolicySummary(
   public record Conclusion(
       String type, int line, Map<String, String> constants, boolean computed, boolean logical) {}
 
-  /**
-   * A string literal that names something in a cluster.
-   */
+  /** A string literal that names something in a cluster. */
   public record Reference(NameKind kind, String name, int line) {}
 
   /** Returns whether the file overrides built-in rules rather than supplementing them. */
@@ -107,6 +104,4 @@ public record PolicySummary(
             .flatMap(rule -> rule.concludes().stream())
             .anyMatch(Vocabulary::affectsStatus);
   }
-
-  
 }

@@ -1,7 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.util.regex.Pattern;
-import java.util.function.Supplier;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.PatternDescr;
 

@@ -19,7 +19,12 @@ final class RuleBlocks {
    */
   static Optional<String> without(String text, int line) {
     List<MatchResult> marks = BOUNDARY.matcher(text).results().toList();
-    long offset = Pattern.compile("\n").splitAsStream(text).limit(line - 1L).mapToLong(each -> each.length() + 1).sum();
+    long offset =
+        Pattern.compile("\n")
+            .splitAsStream(text)
+            .limit(line - 1L)
+            .mapToLong(each -> each.length() + 1)
+            .sum();
     for (int i = 0; i + 1 < marks.size() && !text.contains("extends"); i++) {
       MatchResult start = marks.get(i);
       MatchResult end = marks.get(i + 1);

@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The record types that custom policies can match and conclude. */
@@ -136,6 +137,11 @@ public final class Vocabulary {
           "fact", "place", "demand", "event", "observe", "relate", "act", "order", "fence",
           "control");
 
+  private static final int MAX_CACHED_NAMES = 10_000;
+
+  /** The results of {@link #find}, because each miss searches the class path ten times. */
+  private static final Map<String, Optional<Class<?>>> FOUND = new ConcurrentHashMap<>();
+
   private Vocabulary() {}
 
   /**
@@ -166,11 +172,17 @@ public final class Vocabulary {
 
   /** Returns the type with this simple name, or null. These types need no import. */
   public static Class<?> find(String name) {
+    if (FOUND.size() > MAX_CACHED_NAMES) {
+      FOUND.clear();
+    }
+    return FOUND.computeIfAbsent(name, Vocabulary::search).orElse(null);
+  }
+
+  private static Optional<Class<?>> search(String name) {
     return SUBPACKAGES.stream()
         .<Class<?>>map(part -> load(ROOT + part + "." + name))
         .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
+        .findFirst();
   }
 
   /** Returns the facts and conclusions of custom rules. */

@@ -170,7 +170,10 @@ class PolicySummaryTest {
             new Diagnostic(1, "the cluster has no node 'web01'; did you mean 'web1'"),
             new Diagnostic(2, "the cluster has no resource 'dbb'; did you mean 'db'"),
             new Diagnostic(3, "the cluster has no node 'web9'; did you mean 'web1'")),
-        new ClusterNames().add(NameKind.NODE, List.of("web1")).add(NameKind.RESOURCE, List.of("db")).check(summary));
+        new ClusterNames()
+            .add(NameKind.NODE, List.of("web1"))
+            .add(NameKind.RESOURCE, List.of("db"))
+            .check(summary));
   }
 
   @Test

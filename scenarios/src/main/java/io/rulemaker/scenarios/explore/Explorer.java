@@ -1,11 +1,9 @@
 package io.rulemaker.scenarios.explore;
 
-import io.rulemaker.common.thread.Lookahead;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.thread.Lookahead;
 import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -26,6 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Searches for sequences of faults that violate an invariant, and shrinks the first failure with
@@ -116,15 +116,16 @@ public final class Explorer {
     int runs = 0;
     int failedRuns = 0;
     int steps = 0;
-    try (Lookahead<Run> attempted = new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).iterator())) {
+    try (Lookahead<Run> attempted =
+        new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).iterator())) {
       while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
-      Run run = attempted.next();
-      record(run, ++runs);
-      failedRuns += run.failure().isPresent() ? 1 : 0;
-      steps += run.steps().size();
-      run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
-      neverRan.retainAll(run.neverRan());
-    }
+        Run run = attempted.next();
+        record(run, ++runs);
+        failedRuns += run.failure().isPresent() ? 1 : 0;
+        steps += run.steps().size();
+        run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
+        neverRan.retainAll(run.neverRan());
+      }
     }
     Set<String> attributes =
         space.faults().contains(Fault.ATTRIBUTE) ? space.attributes().keySet() : Set.of();

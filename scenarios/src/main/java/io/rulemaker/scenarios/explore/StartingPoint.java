@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios.explore;
 
-import io.rulemaker.scenarios.RepeatedSteps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -16,6 +15,7 @@ import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scenarios.Invariant;
+import io.rulemaker.scenarios.RepeatedSteps;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;

@@ -1,18 +1,15 @@
 package io.rulemaker.scenarios.policy;
 
-import java.lang.reflect.Type;
-import java.time.Duration;
-import io.rulemaker.common.yaml.WrittenDuration;
-import io.rulemaker.common.yaml.YamlTree;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.yaml.WrittenDuration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Phase;
@@ -28,7 +25,9 @@ import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scheduler.place.ClockFacts;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -61,7 +60,9 @@ public final class PolicyTestFile {
   private record Case(
       String name,
       String time,
-      List<YamlTree> given, List<YamlTree> expect, List<YamlTree> never) {}
+      List<YamlTree> given,
+      List<YamlTree> expect,
+      List<YamlTree> never) {}
 
   /** Reads a test file. On failure, the exception message is a single line for the user. */
   public PolicyTestFile(Path file) throws YamlException {
@@ -141,7 +142,9 @@ public final class PolicyTestFile {
         throw yaml.error(at, YamlFile.unknown("component", value.getKey(), components.keySet()));
       }
       try {
-        Object parsed = FACTS.treeToValue(value.getValue(), FACTS.constructType(components.get(value.getKey())));
+        Object parsed =
+            FACTS.treeToValue(
+                value.getValue(), FACTS.constructType(components.get(value.getKey())));
         typed.set(value.getKey(), FACTS.valueToTree(parsed));
       } catch (JsonProcessingException e) {
         throw invalidValue(at, entry.getKey(), value.getKey(), value.getValue());
@@ -201,7 +204,8 @@ public final class PolicyTestFile {
     if (ago != null && event.has(TIMESTAMP)) {
       throw yaml.error(at, "specify either 'ago' or 'timestamp', not both");
     }
-    long agoMs = ago == null ? 0 : WrittenDuration.parse(ago.asText()).map(Duration::toMillis).orElse(-1L);
+    long agoMs =
+        ago == null ? 0 : WrittenDuration.parse(ago.asText()).map(Duration::toMillis).orElse(-1L);
     if (agoMs < 0 || agoMs >= ClusterEvent.RETENTION.toMillis()) {
       throw yaml.error(
           at,

@@ -1,7 +1,5 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.scheduler.SchedulerSession;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
@@ -27,6 +25,8 @@ import io.rulemaker.scenarios.invariant.NodeAttributes;
 import io.rulemaker.scenarios.replay.ReplayResult.Failure;
 import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -99,7 +99,9 @@ public final class Replay {
   }
 
   private static boolean expectsReasons(Scenario scenario) {
-    return scenario.steps().stream().flatMap(step -> step.expected().stream()).anyMatch(Expectation.Because.class::isInstance);
+    return scenario.steps().stream()
+        .flatMap(step -> step.expected().stream())
+        .anyMatch(Expectation.Because.class::isInstance);
   }
 
   private static long defaultStartMs(Element cib) {
@@ -147,7 +149,7 @@ public final class Replay {
             failures,
             watcher.disabledPolicies(),
             watcher.policyProblems(),
- warnings.all(scenario),
+            warnings.all(scenario),
             timeMs());
     listener.fired(cluster.firedRules());
     listener.over(result);

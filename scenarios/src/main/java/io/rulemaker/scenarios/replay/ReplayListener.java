@@ -27,7 +27,6 @@ public interface ReplayListener {
     return true;
   }
 
-
   /** Called once, before the cluster starts. */
   default void begins(Scenario scenario) {}
 

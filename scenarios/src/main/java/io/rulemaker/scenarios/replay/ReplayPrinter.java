@@ -184,7 +184,7 @@ public final class ReplayPrinter implements ReplayListener {
         files == 0 ? "" : ", " + files + (files == 1 ? " policy" : " policies") + " DISABLED";
     lines.add(verdict + "  " + result.title() + "  (" + counts + failed + disabled + ")");
     result.warnings().forEach(warning -> lines.add("warning: " + warning));
-    
+
     for (ReplayResult.Failure failure : result.failures()) {
       lines.add(
           "%s:%s: step %s: ".formatted(result.file(), failure.line(), failure.step())

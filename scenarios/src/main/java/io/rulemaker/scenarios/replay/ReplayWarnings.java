@@ -27,10 +27,14 @@ final class ReplayWarnings {
   }
 
   void observe(Cluster cluster) {
-    cluster.policies.user().ifPresent(user -> {
-      policies.add(user);
-      PolicyWarnings.addNames(names, cluster);
-    });
+    cluster
+        .policies
+        .user()
+        .ifPresent(
+            user -> {
+              policies.add(user);
+              PolicyWarnings.addNames(names, cluster);
+            });
   }
 
   List<String> all(Scenario scenario) {

@@ -182,7 +182,10 @@ final class ReplayedCluster {
     detector.check(snapshot, decision);
     firedRules.addAll(decision.cluster().userConclusions.rules());
     reasons.put(
-        decision.graph(), explains ? ServiceLocations.causes(new Explainer(decision, planned.recorder())) : List.of());
+        decision.graph(),
+        explains
+            ? ServiceLocations.causes(new Explainer(decision, planned.recorder()))
+            : List.of());
     for (Node node : decision.cluster().nodes) {
       if (node.online() && node.shuttingDown()) {
         unmanagedAtShutdown.put(node.name, unmanagedOn(node, decision));
@@ -361,15 +364,13 @@ final class ReplayedCluster {
         || !cluster.network().isSettled()) {
       return false;
     }
-    for (SimulatedMachine machine : cluster.all()) {
-      if (machine.votes() && machine.serves() && machine.service().responds()) {
-        Reply.State state = machine.state();
-        if (!isAwaitingRecovery(state) && (state.leader() == null || !state.settled())) {
-          return false;
-        }
-      }
-    }
-    return true;
+    return cluster.all().stream()
+        .filter(machine -> machine.votes() && machine.serves() && machine.service().responds())
+        // A leader is the most likely to be busy.
+        .sorted(Comparator.comparing(machine -> !machine.service().claimsLeadership()))
+        .map(SimulatedMachine::state)
+        .allMatch(
+            state -> isAwaitingRecovery(state) || (state.leader() != null && state.settled()));
   }
 
   /** Returns whether no leader can be elected, because all connected members are recovering. */

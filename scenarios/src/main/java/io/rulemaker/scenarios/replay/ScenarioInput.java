@@ -1,10 +1,9 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.cib.crmsh.AgentProviders;
-import java.util.function.Consumer;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.crmsh.AgentProviders;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.rules.PolicyException;
@@ -16,6 +15,7 @@ import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Loads the configuration and the policies that a scenario refers to. */
 public final class ScenarioInput {
@@ -30,11 +30,13 @@ public final class ScenarioInput {
   }
 
   /** Like {@link #cib(String, String)}, and reports the lines that may be lost commands. */
-  static Element cib(String name, String inline, Consumer<String> warnings) throws ScenarioException {
+  static Element cib(String name, String inline, Consumer<String> warnings)
+      throws ScenarioException {
     try {
       Element document =
           inline == null
-              ? ClusterReader.read(Path.of(name), Status.NONE, AgentProviders.NONE_INSTALLED, warnings)
+              ? ClusterReader.read(
+                  Path.of(name), Status.NONE, AgentProviders.NONE_INSTALLED, warnings)
               : ClusterReader.parse(inline, name, Status.NONE, warnings);
       SchemaUpgrade.upgrade(document, notice -> {});
       List<String> errors = TimeoutCheck.errors(document, LossDetection.MIN_MS);

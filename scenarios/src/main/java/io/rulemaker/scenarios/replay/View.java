@@ -1,7 +1,5 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.scheduler.model.PlacementRecorder;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
@@ -10,8 +8,10 @@ import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.simulator.ActualState;

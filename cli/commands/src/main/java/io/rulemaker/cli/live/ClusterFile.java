@@ -1,7 +1,5 @@
 package io.rulemaker.cli.live;
 
-import java.util.function.Consumer;
-import java.util.Locale;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -9,6 +7,8 @@ import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Consumer;
 
 /** Reads a cluster from a file that the user names: a CIB, crmsh statements or a pcs script. */
 public final class ClusterFile {

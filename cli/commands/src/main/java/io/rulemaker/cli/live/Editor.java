@@ -1,9 +1,9 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cib.value.Utf8;
 import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import io.rulemaker.cib.value.Utf8;
 import io.rulemaker.common.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cib.value.Utf8;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
@@ -18,13 +17,13 @@ import io.rulemaker.cib.crmsh.Statement;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.cib.value.Utf8;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.process.ConfinedProgram;
 import io.rulemaker.fencing.FenceAgents;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

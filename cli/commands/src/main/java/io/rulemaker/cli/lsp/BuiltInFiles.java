@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.eclipse.lsp4j.Location;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +24,10 @@ final class BuiltInFiles implements AutoCloseable {
             .map(each -> new PolicySource(each.getKey(), each.getValue()))
             .filter(each -> each.ruleNames().contains(rule))
             .toList();
-    List<PolicySource> overridden = files.stream().filter(each -> each.packageName().equals(packageName)).toList();
-    return (overridden.isEmpty() ? files : overridden).stream().map(each -> locate(rule, each)).toList();
+    List<PolicySource> overridden =
+        files.stream().filter(each -> each.packageName().equals(packageName)).toList();
+    return (overridden.isEmpty() ? files : overridden)
+        .stream().map(each -> locate(rule, each)).toList();
   }
 
   /** Returns whether a document is one of the copies. */

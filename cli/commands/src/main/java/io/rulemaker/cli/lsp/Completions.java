@@ -1,12 +1,11 @@
 package io.rulemaker.cli.lsp;
 
-import io.rulemaker.rules.check.NameKind;
-import io.rulemaker.rules.check.ClusterNames;
-import java.util.function.Supplier;
 import io.rulemaker.common.BundledFiles;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.check.Cursor;
+import io.rulemaker.rules.check.NameKind;
 import io.rulemaker.rules.check.Vocabulary;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.CompletionItemKind;
@@ -74,9 +74,12 @@ final class Completions {
       case NONE -> Stream.of();
       case NAME -> {
         NameKind kind = cursor.names().orElseThrow();
-        yield cluster.get().of(kind).stream().map(name -> new Word(name, CompletionItemKind.Value, kind.term(), ""));
+        yield cluster.get().of(kind).stream()
+            .map(name -> new Word(name, CompletionItemKind.Value, kind.term(), ""));
       }
-      case ACCUMULATE_FUNCTION -> Cursor.ACCUMULATE_FUNCTIONS.stream().map(name -> new Word(name, CompletionItemKind.Function, "accumulate function", ""));
+      case ACCUMULATE_FUNCTION ->
+          Cursor.ACCUMULATE_FUNCTIONS.stream()
+              .map(name -> new Word(name, CompletionItemKind.Function, "accumulate function", ""));
       case RULE_NAME -> {
         List<Word> own = rulesInPackageOf(policy);
         yield (own.isEmpty() ? rules : own).stream();
@@ -97,8 +100,12 @@ final class Completions {
   /** Returns the documented word at a position in a policy. */
   Optional<Word> describe(Cursor cursor, String policy) {
     String label = policy.substring(cursor.start(), cursor.end());
-    Class<?> type = cursor.place() == Cursor.Place.NONE || cursor.place() == Cursor.Place.NAME ? null : Vocabulary.find(label);
-    return Stream.concat(at(cursor, policy, ClusterNames::new), Stream.ofNullable(type).map(this::type))
+    Class<?> type =
+        cursor.place() == Cursor.Place.NONE || cursor.place() == Cursor.Place.NAME
+            ? null
+            : Vocabulary.find(label);
+    return Stream.concat(
+            at(cursor, policy, ClusterNames::new), Stream.ofNullable(type).map(this::type))
         .filter(word -> word.label.equals(label) && !word.documentation.isEmpty())
         .findFirst();
   }

@@ -1,9 +1,8 @@
 package io.rulemaker.cli.lsp;
 
-import io.rulemaker.rules.check.ClusterNames;
-import java.util.stream.Stream;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.check.CheckedPolicy;
+import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.PolicyChecker;
 import io.rulemaker.rules.check.PolicySetChecker;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.DiagnosticSeverity;
 import org.eclipse.lsp4j.Range;
 
@@ -52,7 +52,8 @@ record Finding(Range range, DiagnosticSeverity severity, String message, String 
       Document document,
       List<Diagnostic> problems,
       List<Diagnostic> warnings,
-      PolicySummary summary, ClusterNames names) {
+      PolicySummary summary,
+      ClusterNames names) {
     List<Diagnostic> errors = new ArrayList<>(problems);
     if (errors.isEmpty()) {
       for (String problem : PolicySetChecker.problems(Map.of(FILE, summary))) {
@@ -67,7 +68,8 @@ record Finding(Range range, DiagnosticSeverity severity, String message, String 
         errors.isEmpty() ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error;
     List<Diagnostic> unknown = summary == null ? List.of() : names.check(summary);
     return Stream.concat(
-            (errors.isEmpty() ? warnings : errors).stream().map(each -> locate(document, each, severity)),
+            (errors.isEmpty() ? warnings : errors)
+                .stream().map(each -> locate(document, each, severity)),
             unknown.stream().map(each -> locate(document, each, DiagnosticSeverity.Warning)))
         .toList();
   }

@@ -64,7 +64,10 @@ final class OpenPolicies implements AutoCloseable {
           if (findings(document.uri).stream()
               .noneMatch(it -> it.severity() == DiagnosticSeverity.Error)) {
             compilations.schedule(
-                () -> examine(document, it -> Finding.ofCompiler(it, compiler, clusters.namesFor(it.uri))),
+                () ->
+                    examine(
+                        document,
+                        it -> Finding.ofCompiler(it, compiler, clusters.namesFor(it.uri))),
                 COMPILE_DELAY_MS,
                 TimeUnit.MILLISECONDS);
           }

@@ -1,23 +1,16 @@
 package io.rulemaker.cli.lsp;
 
-import org.eclipse.lsp4j.MessageType;
-import org.eclipse.lsp4j.MessageParams;
-import org.eclipse.lsp4j.DefinitionParams;
-import org.eclipse.lsp4j.Location;
-import org.eclipse.lsp4j.SignatureHelpOptions;
-import org.eclipse.lsp4j.SignatureHelpParams;
-import org.eclipse.lsp4j.SignatureHelp;
-import io.rulemaker.rules.PolicySource;
-import java.nio.file.Path;
-import java.util.Optional;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.check.Cursor;
 import io.rulemaker.rules.compiler.PolicyCompiler;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.lsp4j.CodeAction;
 import org.eclipse.lsp4j.CodeActionKind;
@@ -25,6 +18,7 @@ import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.CompletionItem;
 import org.eclipse.lsp4j.CompletionOptions;
 import org.eclipse.lsp4j.CompletionParams;
+import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.DidChangeTextDocumentParams;
 import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
@@ -32,11 +26,17 @@ import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.HoverParams;
 import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.InitializeResult;
+import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.MarkupContent;
 import org.eclipse.lsp4j.MarkupKind;
+import org.eclipse.lsp4j.MessageParams;
+import org.eclipse.lsp4j.MessageType;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.ServerCapabilities;
 import org.eclipse.lsp4j.ServerInfo;
+import org.eclipse.lsp4j.SignatureHelp;
+import org.eclipse.lsp4j.SignatureHelpOptions;
+import org.eclipse.lsp4j.SignatureHelpParams;
 import org.eclipse.lsp4j.TextDocumentContentChangeEvent;
 import org.eclipse.lsp4j.TextDocumentItem;
 import org.eclipse.lsp4j.TextDocumentSyncKind;
@@ -59,9 +59,14 @@ public final class PolicyLanguageServer {
   private final BuiltInFiles builtInFiles = new BuiltInFiles();
   private boolean shutDown;
 
-  private PolicyLanguageServer(InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
+  private PolicyLanguageServer(
+      InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
     connection = new Connection(this, in, out);
-    clusters = new ProjectClusters(cluster, problem -> connection.client().showMessage(new MessageParams(MessageType.Warning, problem)));
+    clusters =
+        new ProjectClusters(
+            cluster,
+            problem ->
+                connection.client().showMessage(new MessageParams(MessageType.Warning, problem)));
     policies = new OpenPolicies(compiler, connection.client(), clusters);
   }
 
@@ -72,9 +77,11 @@ public final class PolicyLanguageServer {
    * @param cluster the file with the names that policies use; empty to take those of scenarios
    * @return whether the editor requested a shutdown first, as the protocol requires
    */
-  public static boolean serve(InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
+  public static boolean serve(
+      InputStream in, OutputStream out, PolicyCompiler compiler, Optional<Path> cluster) {
     PolicyLanguageServer server = new PolicyLanguageServer(in, out, compiler, cluster);
-    try (server.policies; server.builtInFiles) {
+    try (server.policies;
+        server.builtInFiles) {
       server.connection.listen();
       return server.shutDown;
     }
@@ -141,7 +148,10 @@ public final class PolicyLanguageServer {
     Cursor cursor = Cursor.at(document.text, offset);
     Range typed = document.range(params.getPosition(), cursor.start(), offset);
     return completedFuture(
-        completions.at(cursor, document.text, () -> clusters.namesFor(document.uri)).map(word -> item(word, typed)).toList());
+        completions
+            .at(cursor, document.text, () -> clusters.namesFor(document.uri))
+            .map(word -> item(word, typed))
+            .toList());
   }
 
   private static CompletionItem item(Completions.Word word, Range typed) {

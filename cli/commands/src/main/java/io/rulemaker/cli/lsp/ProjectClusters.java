@@ -1,9 +1,6 @@
 package io.rulemaker.cli.lsp;
 
 import com.google.common.base.Suppliers;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.Map;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
@@ -23,9 +20,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -52,7 +51,9 @@ final class ProjectClusters {
   }
 
   ClusterNames namesFor(String uri) {
-    return byPolicy.computeIfAbsent(uri, key -> Suppliers.memoizeWithExpiration(() -> read(uri), MAX_AGE)).get();
+    return byPolicy
+        .computeIfAbsent(uri, key -> Suppliers.memoizeWithExpiration(() -> read(uri), MAX_AGE))
+        .get();
   }
 
   private ClusterNames read(String uri) {
@@ -76,7 +77,8 @@ final class ProjectClusters {
         try (Stream<Path> files = Files.walk(policy.resolveSibling("."), MAX_DEPTH)) {
           files
               .limit(MAX_ENTRIES)
-              .filter(file -> file.toString().matches("(?i).*\\.ya?ml") && Files.isRegularFile(file))
+              .filter(
+                  file -> file.toString().matches("(?i).*\\.ya?ml") && Files.isRegularFile(file))
               .sorted()
               .limit(MAX_SCENARIOS)
               .forEach(file -> addScenario(names, file, policy));
@@ -91,7 +93,10 @@ final class ProjectClusters {
   private static void addScenario(ClusterNames names, Path file, Path policy) {
     try {
       Scenario scenario = ScenarioReader.read(file);
-      boolean loads = scenario.policies().stream().map(Path::of).anyMatch(each -> each.equals(policy) || each.equals(policy.getParent()));
+      boolean loads =
+          scenario.policies().stream()
+              .map(Path::of)
+              .anyMatch(each -> each.equals(policy) || each.equals(policy.getParent()));
       if (loads) {
         add(names, ScenarioInput.cib(scenario.clusterName(), scenario.cluster()));
         names.add(NameKind.NODE_ATTRIBUTE, NodeAttributes.setBy(scenario));
@@ -103,6 +108,7 @@ final class ProjectClusters {
 
   private static ClusterNames add(ClusterNames names, Element cib) {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.nowSeconds());
-    return PolicyWarnings.addNames(names, new Scheduler(PolicySet.builtIn()).readConfiguration(snapshot));
+    return PolicyWarnings.addNames(
+        names, new Scheduler(PolicySet.builtIn()).readConfiguration(snapshot));
   }
 }

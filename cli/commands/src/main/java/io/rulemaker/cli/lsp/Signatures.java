@@ -24,7 +24,8 @@ final class Signatures {
             .filter(i -> call.argument() < forms.get(i).getParameterCount())
             .findFirst()
             .orElse(forms.size() - 1);
-    return new SignatureHelp(forms.stream().map(Signatures::describe).toList(), active, call.argument());
+    return new SignatureHelp(
+        forms.stream().map(Signatures::describe).toList(), active, call.argument());
   }
 
   private static SignatureInformation describe(Executable form) {
@@ -32,8 +33,10 @@ final class Signatures {
         Stream.of(form.getParameters())
             .map(each -> each.getType().getSimpleName() + " " + each.getName())
             .toList();
-    String name = form instanceof Constructor ? form.getDeclaringClass().getSimpleName() : form.getName();
-    SignatureInformation signature = new SignatureInformation(name + "( " + String.join(", ", parameters) + " )");
+    String name =
+        form instanceof Constructor ? form.getDeclaringClass().getSimpleName() : form.getName();
+    SignatureInformation signature =
+        new SignatureInformation(name + "( " + String.join(", ", parameters) + " )");
     signature.setParameters(parameters.stream().map(ParameterInformation::new).toList());
     return signature;
   }

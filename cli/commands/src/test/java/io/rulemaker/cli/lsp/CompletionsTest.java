@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.check.Cursor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,10 @@ class CompletionsTest {
           """)
   void offersWordsThatFit(String marked, String offered, String omitted) {
     List<String> words =
-        COMPLETIONS.at(cursor(marked), text(marked)).map(Completions.Word::label).toList();
+        COMPLETIONS
+            .at(cursor(marked), text(marked), ClusterNames::new)
+            .map(Completions.Word::label)
+            .toList();
 
     assertTrue(words.contains(offered), words::toString);
     assertFalse(words.contains(omitted), words::toString);
@@ -81,7 +85,8 @@ class CompletionsTest {
   void offersNothingInCommentsAndStrings() {
     for (String rest : List.of("// Running^", "/* Running^", "Running( node == \"Running^")) {
       String marked = "rule \"r\" when " + rest;
-      assertEquals(0, COMPLETIONS.at(cursor(marked), text(marked)).count(), marked);
+      assertEquals(
+          0, COMPLETIONS.at(cursor(marked), text(marked), ClusterNames::new).count(), marked);
       assertTrue(COMPLETIONS.describe(cursor(marked), text(marked)).isEmpty(), marked);
     }
   }

@@ -1,10 +1,10 @@
 package io.rulemaker.cli.lsp;
 
-import io.rulemaker.rules.check.ClusterNames;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.compiler.PolicyCompilers;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -90,7 +90,8 @@ class FindingTest {
       int exitCode = Main.run(new String[] {"policy", "check", file.toString()}, console);
 
       List<Finding> findings =
-          Finding.ofCompiler(new Document("", 0, text), PolicyCompilers.current(), new ClusterNames());
+          Finding.ofCompiler(
+              new Document("", 0, text), PolicyCompilers.current(), new ClusterNames());
 
       assertEquals(
           errors.toString().replace("rulemaker: " + file, file.toString()),

@@ -1,46 +1,45 @@
 package io.rulemaker.cli.lsp;
 
-import org.eclipse.lsp4j.DefinitionParams;
-import org.eclipse.lsp4j.Location;
-import org.eclipse.lsp4j.SignatureHelpParams;
-import org.eclipse.lsp4j.SignatureHelp;
-import org.eclipse.lsp4j.CompletionItem;
-import org.eclipse.lsp4j.CompletionParams;
-import org.eclipse.lsp4j.TextDocumentIdentifier;
-import org.eclipse.lsp4j.TextDocumentItem;
-import org.eclipse.lsp4j.DidOpenTextDocumentParams;
-import org.eclipse.lsp4j.TextDocumentPositionParams;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import io.rulemaker.rules.BuiltInTexts;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.URI;
-import java.util.ArrayList;
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.compiler.PolicyCompilers;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.lsp4j.CodeActionContext;
 import org.eclipse.lsp4j.CodeActionParams;
+import org.eclipse.lsp4j.CompletionItem;
+import org.eclipse.lsp4j.CompletionParams;
+import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.DiagnosticSeverity;
+import org.eclipse.lsp4j.DidOpenTextDocumentParams;
+import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.Position;
+import org.eclipse.lsp4j.SignatureHelp;
+import org.eclipse.lsp4j.SignatureHelpParams;
+import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.eclipse.lsp4j.TextDocumentItem;
+import org.eclipse.lsp4j.TextDocumentPositionParams;
 import org.eclipse.lsp4j.TextEdit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the protocol, with a server in this process. */
 @Timeout(120)
@@ -66,7 +65,8 @@ class PolicyLanguageServerTest {
                 PolicyLanguageServer.serve(
                     Channels.newInputStream(requests.source()),
                     Channels.newOutputStream(responses.sink()),
-                    PolicyCompilers.current(), Optional.empty()),
+                    PolicyCompilers.current(),
+                    Optional.empty()),
             task -> new Thread(task).start());
     toServer = Channels.newOutputStream(requests.sink());
     editor = new Editor(Channels.newInputStream(responses.source()), toServer);
@@ -91,10 +91,14 @@ class PolicyLanguageServerTest {
         """);
     String plain = text.replace("|", "");
     String uri = Files.writeString(project.resolve("a.drl"), plain).toUri().toString();
-    editor.server.getTextDocumentService().didOpen(new DidOpenTextDocumentParams(new TextDocumentItem(uri, "drl", 0, plain)));
+    editor
+        .server
+        .getTextDocumentService()
+        .didOpen(new DidOpenTextDocumentParams(new TextDocumentItem(uri, "drl", 0, plain)));
     int line = (int) text.lines().takeWhile(each -> !each.contains("|")).count();
     int column = text.lines().toList().get(line).indexOf('|');
-    return new TextDocumentPositionParams(new TextDocumentIdentifier(uri), new Position(line, column));
+    return new TextDocumentPositionParams(
+        new TextDocumentIdentifier(uri), new Position(line, column));
   }
 
   @ParameterizedTest
@@ -115,7 +119,11 @@ class PolicyLanguageServerTest {
       String typed, String offered, String absent, @TempDir Path project) throws IOException {
     var at = openInProject(project, "rule \"r\"\nwhen\n" + typed);
 
-    var items = editor.server.getTextDocumentService().completion(new CompletionParams(at.getTextDocument(), at.getPosition()));
+    var items =
+        editor
+            .server
+            .getTextDocumentService()
+            .completion(new CompletionParams(at.getTextDocument(), at.getPosition()));
 
     List<String> labels = items.join().getLeft().stream().map(CompletionItem::getLabel).toList();
     assertTrue(labels.contains(offered) && !labels.contains(absent), labels::toString);
@@ -124,9 +132,14 @@ class PolicyLanguageServerTest {
   @Test
   @Timeout(60)
   void warnsAboutNameThatResemblesOneInTheProject(@TempDir Path project) throws Exception {
-    var at = openInProject(project, POLICY.replace("onlin", "online ) NodeAttribute( name == \"disks|\""));
+    var at =
+        openInProject(
+            project, POLICY.replace("onlin", "online ) NodeAttribute( name == \"disks|\""));
 
-    List<String> messages = editor.diagnosticsOf(at.getTextDocument().getUri()).stream().map(Diagnostic::toString).toList();
+    List<String> messages =
+        editor.diagnosticsOf(at.getTextDocument().getUri()).stream()
+            .map(Diagnostic::toString)
+            .toList();
 
     assertTrue(messages.toString().contains("did you mean 'disk'"), messages::toString);
   }
@@ -135,19 +148,34 @@ class PolicyLanguageServerTest {
   void showsTheSignatureOfAConclusion(@TempDir Path project) throws IOException {
     var at = openInProject(project, "rule \"r\" when then insertLogical( new NodeBan( \"a,b\", |");
 
-    SignatureHelp help = editor.server.getTextDocumentService().signatureHelp(new SignatureHelpParams(at.getTextDocument(), at.getPosition())).join();
+    SignatureHelp help =
+        editor
+            .server
+            .getTextDocumentService()
+            .signatureHelp(new SignatureHelpParams(at.getTextDocument(), at.getPosition()))
+            .join();
 
     var signature = help.getSignatures().get(help.getActiveSignature());
     assertTrue(signature.getLabel().startsWith("NodeBan( String resource, "), signature::getLabel);
-    assertEquals("String node", signature.getParameters().get(help.getActiveParameter()).getLabel().getLeft());
+    assertEquals(
+        "String node",
+        signature.getParameters().get(help.getActiveParameter()).getLabel().getLeft());
   }
 
   @Test
   void goesToTheBuiltInRuleThatAnOverrideNames(@TempDir Path project) throws IOException {
-    String header = "rule \"" + BuiltInTexts.rules(BuiltInTexts.all().values().iterator().next()).get(0).name();
+    String header =
+        "rule \"" + BuiltInTexts.rules(BuiltInTexts.all().values().iterator().next()).get(0).name();
     var at = openInProject(project, header + "|\" enabled false when then end");
 
-    Location found = editor.server.getTextDocumentService().definition(new DefinitionParams(at.getTextDocument(), at.getPosition())).join().getLeft().get(0);
+    Location found =
+        editor
+            .server
+            .getTextDocumentService()
+            .definition(new DefinitionParams(at.getTextDocument(), at.getPosition()))
+            .join()
+            .getLeft()
+            .get(0);
 
     List<String> lines = Files.readAllLines(Path.of(URI.create(found.getUri())));
     assertTrue(lines.get(found.getRange().getStart().getLine()).startsWith(header));

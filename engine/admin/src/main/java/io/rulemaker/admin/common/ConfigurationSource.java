@@ -1,23 +1,22 @@
 package io.rulemaker.admin.common;
 
-import io.rulemaker.cib.crmsh.Script;
-import io.rulemaker.cib.value.Utf8;
-import io.rulemaker.cib.CibWriter;
-import io.rulemaker.cib.text.ClusterReader;
-import java.io.ByteArrayInputStream;
-import java.io.BufferedInputStream;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.crmsh.Script;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.Utf8;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,26 +1,25 @@
 package io.rulemaker.admin.common;
 
-import java.util.function.Function;
-import io.rulemaker.rules.BuiltInTexts;
-import io.rulemaker.rules.check.PolicyChecker;
-import io.rulemaker.rules.check.ClusterNames;
-import io.rulemaker.scheduler.policy.PolicyWarnings;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.check.ClusterNames;
+import io.rulemaker.rules.check.PolicyChecker;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.policy.PolicyWarnings;
 import io.rulemaker.scheduler.policy.RetainedBans;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Assembles the policies that a command evaluates: the built-in policies plus custom policies. */
 public final class EffectivePolicies {
@@ -98,9 +97,10 @@ public final class EffectivePolicies {
     if (custom == null) {
       return warnings;
     }
-    
+
     warnings.addAll(custom.missingAnnotations());
-    warnings.addAll(PolicyWarnings.of(custom, PolicyWarnings.addNames(new ClusterNames(), cluster)));
+    warnings.addAll(
+        PolicyWarnings.of(custom, PolicyWarnings.addNames(new ClusterNames(), cluster)));
     return warnings;
   }
 
@@ -110,12 +110,14 @@ public final class EffectivePolicies {
    *
    * @param reader reads the cluster with the given policies
    */
-  public static List<String> check(List<PolicySource> sources, Function<PolicySet, Cluster> reader) {
+  public static List<String> check(
+      List<PolicySource> sources, Function<PolicySet, Cluster> reader) {
     PolicySet policies;
     try {
       policies = requireAnnotations(of(sources));
     } catch (AdminException invalid) {
-      ClusterNames names = PolicyWarnings.addNames(new ClusterNames(), reader.apply(PolicySet.builtIn()));
+      ClusterNames names =
+          PolicyWarnings.addNames(new ClusterNames(), reader.apply(PolicySet.builtIn()));
       List<String> lines = new ArrayList<>(List.of(invalid.getMessage()));
       for (PolicySource source : sources) {
         names

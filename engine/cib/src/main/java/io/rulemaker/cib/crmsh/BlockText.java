@@ -1,7 +1,7 @@
 package io.rulemaker.cib.crmsh;
 
-import io.rulemaker.cib.value.Typography;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Typography;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -139,7 +139,8 @@ record BlockText(Set<String> referenced) {
 
   /** Returns whether the lexer could take a character for syntax, or reject it. */
   private static boolean needsQuotes(int c) {
-    String syntax = "\"'\\" + Typography.DOUBLE_QUOTES + Typography.SINGLE_QUOTES + Typography.DASHES;
+    String syntax =
+        "\"'\\" + Typography.DOUBLE_QUOTES + Typography.SINGLE_QUOTES + Typography.DASHES;
     return c <= ' '
         || syntax.indexOf(c) >= 0
         || Character.isSpaceChar(c)

@@ -1,17 +1,17 @@
 package io.rulemaker.cib.crmsh;
 
-import io.rulemaker.cib.value.Typography;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.value.Typography;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits text into statements, one per line. A trailing backslash continues a line, {@code #} starts
- * a comment, and plain or typographic quotes group words. Skips what surrounds pasted statements:
- * prompts, {@code crm configure}, here-document delimiters, Markdown fences and email quote markers.
- * Text between quotes is never corrected.
+ * Splits text into statements, one per line. A trailing backslash continues a line, {@code #}
+ * starts a comment, and plain or typographic quotes group words. Skips what surrounds pasted
+ * statements: prompts, {@code crm configure}, here-document delimiters, Markdown fences and email
+ * quote markers. Text between quotes is never corrected.
  */
 final class Lexer {
   private static final Pattern EMAIL_QUOTE = Pattern.compile("(?m)^\\h*(?:>\\h?)+");
@@ -82,7 +82,8 @@ final class Lexer {
   /** Within a statement, a blank must follow, because names such as {@code #uname} have none. */
   private boolean startsComment() {
     return word == null
-        && (words.isEmpty() || (!isXml() && (at + 1 == text.length() || isBlank(text.charAt(at + 1)))));
+        && (words.isEmpty()
+            || (!isXml() && (at + 1 == text.length() || isBlank(text.charAt(at + 1)))));
   }
 
   private boolean isXml() {

@@ -1,8 +1,6 @@
 package io.rulemaker.cib.crmsh;
 
-
 import java.util.regex.Pattern;
-
 import org.jspecify.annotations.NullMarked;
 
 /** Recognizes what terminals and web pages put before a statement, and commands in comments. */
@@ -14,7 +12,11 @@ final class Prompts {
   static final Pattern PREFIX =
       Pattern.compile(
           "(?:crm\\(\\S*\\)\\S*#\\h+)?"
-              + ("(?:(?!#|" + String.join("\\h|", CrmshLoader.VERBS) + "\\h)[^\"'=\\\\\\n]{0,80}?[$%>#]\\h+" + COMMAND + ")?")
+              + ("(?:(?!#|"
+                  + String.join("\\h|", CrmshLoader.VERBS)
+                  + "\\h)[^\"'=\\\\\\n]{0,80}?[$%>#]\\h+"
+                  + COMMAND
+                  + ")?")
               + "(?:sudo\\h+(?=pcs\\b|crm_attribute\\b))?"
               + "(?:(?:sudo\\h+)?crm(?:\\h+-\\S+)*\\h+)?"
               + "(?:conf\\w*\\h+(?=\\S))?");

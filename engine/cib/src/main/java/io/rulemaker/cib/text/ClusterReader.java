@@ -1,8 +1,5 @@
 package io.rulemaker.cib.text;
 
-import java.util.function.Consumer;
-import io.rulemaker.cib.crmsh.Script;
-import io.rulemaker.cib.value.Utf8;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
@@ -12,8 +9,10 @@ import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.AgentProviders;
 import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.crmsh.Script;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.Utf8;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -50,10 +50,12 @@ public final class ClusterReader {
   }
 
   /** Reads a file whose crmsh statements may omit the provider of an installed agent. */
-  public static Element read(Path file, Status defaultStatus, AgentProviders providers, Consumer<String> warnings)
+  public static Element read(
+      Path file, Status defaultStatus, AgentProviders providers, Consumer<String> warnings)
       throws CibException {
     try {
-      return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers, warnings));
+      return CibReader.read(
+          file, in -> read(in, file.toString(), defaultStatus, providers, warnings));
     } catch (CibException e) {
       throw DisguisedLinks.isDisguised(file)
           ? new CibException(
@@ -70,7 +72,11 @@ public final class ClusterReader {
 
   /** Reads a stream whose crmsh statements may omit the provider of an installed agent. */
   public static Element read(
-      InputStream in, String name, Status defaultStatus, AgentProviders providers, Consumer<String> warnings)
+      InputStream in,
+      String name,
+      Status defaultStatus,
+      AgentProviders providers,
+      Consumer<String> warnings)
       throws CibException {
     try {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
@@ -104,7 +110,11 @@ public final class ClusterReader {
     }
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return read(
-        new ByteArrayInputStream(bytes), name, defaultStatus, AgentProviders.NONE_INSTALLED, warnings);
+        new ByteArrayInputStream(bytes),
+        name,
+        defaultStatus,
+        AgentProviders.NONE_INSTALLED,
+        warnings);
   }
 
   private static Element withStatus(Element cib, Status defaultStatus) {
@@ -169,7 +179,9 @@ public final class ClusterReader {
     return first;
   }
 
-  private static Element parseText(String text, String name, AgentProviders providers, Consumer<String> warnings) throws CibException {
+  private static Element parseText(
+      String text, String name, AgentProviders providers, Consumer<String> warnings)
+      throws CibException {
     Element cib = CibDocument.empty().set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
     Element configuration = cib.child("configuration");
     if (!CrmshLoader.recognizes(text)) {

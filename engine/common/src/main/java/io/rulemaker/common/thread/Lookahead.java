@@ -23,7 +23,12 @@ public final class Lookahead<T> implements Iterator<T>, AutoCloseable {
   private static final long BYTES_PER_TASK = 256L << 20;
 
   private static final int THREADS =
-      (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory() / BYTES_PER_TASK));
+      (int)
+          Math.max(
+              1,
+              Math.min(
+                  Runtime.getRuntime().availableProcessors(),
+                  Runtime.getRuntime().maxMemory() / BYTES_PER_TASK));
 
   /** Its threads never exit, because that would also terminate a compiler that they started. */
   private static final ExecutorService POOL =

@@ -1,6 +1,5 @@
 package io.rulemaker.common.yaml;
 
-import java.util.Objects;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.ObjectCodec;
@@ -17,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -44,8 +44,6 @@ final class ExpandedYaml {
   /** The size at which expansion stops. A value counts as its characters and its depth. */
   private static final int MAX_SIZE = 4 * YamlSyntax.MAX_CHARACTERS;
 
-  
-
   private final String name;
   private final List<Event> events = new ArrayList<>();
   private final Map<String, Integer> lines = new HashMap<>();
@@ -64,11 +62,22 @@ final class ExpandedYaml {
     MappingNode root = (MappingNode) value("");
     List<NodeTuple> entries =
         root.getValue().stream()
-            .map(entry -> ((ScalarNode) entry.getKeyNode()).getValue().equals(key)
-                        ? new NodeTuple(entry.getKeyNode(), YamlCopy.withItems(entry.getValueNode(), copies))
+            .map(
+                entry ->
+                    ((ScalarNode) entry.getKeyNode()).getValue().equals(key)
+                        ? new NodeTuple(
+                            entry.getKeyNode(), YamlCopy.withItems(entry.getValueNode(), copies))
                         : entry)
             .toList();
-    return new ExpandedYaml(name, new MappingNode(root.getTag(), true, entries, root.getStartMark(), root.getEndMark(), root.getFlowStyle()));
+    return new ExpandedYaml(
+        name,
+        new MappingNode(
+            root.getTag(),
+            true,
+            entries,
+            root.getStartMark(),
+            root.getEndMark(),
+            root.getFlowStyle()));
   }
 
   private Node value(String pointer) {
@@ -135,7 +144,13 @@ final class ExpandedYaml {
     String tag = node.getTag().equals(YamlSyntax.UNTYPED) ? null : node.getTag().getValue();
     events.add(
         new ScalarEvent(
-            null, tag, new ImplicitTuple(node.isPlain(), !node.isPlain()), node.getValue(), node.getStartMark(), node.getEndMark(), node.getScalarStyle()));
+            null,
+            tag,
+            new ImplicitTuple(node.isPlain(), !node.isPlain()),
+            node.getValue(),
+            node.getStartMark(),
+            node.getEndMark(),
+            node.getScalarStyle()));
   }
 
   private void addList(SequenceNode list, String pointer) throws YamlException {
@@ -149,12 +164,13 @@ final class ExpandedYaml {
 
   private void addMapping(MappingNode mapping, String pointer) throws YamlException {
     events.add(
-        new MappingStartEvent(null, null, true, mapping.getStartMark(), null, mapping.getFlowStyle()));
+        new MappingStartEvent(
+            null, null, true, mapping.getStartMark(), null, mapping.getFlowStyle()));
     Set<String> keys = new HashSet<>();
     for (NodeTuple entry : mapping.getValue()) {
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {
         throw error(entry.getKeyNode(), "a key must be a single value; put the text in quotes");
-      
+
       } else if (!keys.add(key.getValue())) {
         throw error(key, "duplicate key '" + key.getValue() + "'; remove one");
       }

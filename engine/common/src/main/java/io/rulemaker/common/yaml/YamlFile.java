@@ -1,12 +1,10 @@
 package io.rulemaker.common.yaml;
 
-import io.rulemaker.cib.value.Utf8;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -24,17 +22,14 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rulemaker.cib.value.Booleans;
-import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Utf8;
 import io.rulemaker.common.IoErrors;
 import io.rulemaker.rules.check.WordSuggester;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +41,8 @@ import java.util.function.Function;
  *
  * <p>Keys are the component names in kebab case; unknown and duplicate keys are errors. Strings
  * such as {@code on} and {@code 1.10} are not converted, a single value is accepted for a list, and
- * absent lists and maps are empty. Booleans have the same syntax as in the CIB. Aliases and merge keys are resolved.
+ * absent lists and maps are empty. Booleans have the same syntax as in the CIB. Aliases and merge
+ * keys are resolved.
  */
 public final class YamlFile {
   private static final ObjectMapper MAPPER =
@@ -102,7 +98,7 @@ public final class YamlFile {
       return new YamlFile(file.toString(), Utf8.read(file));
     } catch (NoSuchFileException e) {
       throw new YamlException(file + ": no such file; check the path", e);
-    
+
     } catch (IOException e) {
       throw new YamlException(file + ": cannot read the file: " + IoErrors.reason(e), e);
     }
@@ -124,7 +120,10 @@ public final class YamlFile {
       }
       throw errorAt(line(at.toString()), describe(key, e), e);
     } catch (IOException e) {
-      int line = e instanceof JsonProcessingException at && at.getLocation() != null ? at.getLocation().getLineNr() : 1;
+      int line =
+          e instanceof JsonProcessingException at && at.getLocation() != null
+              ? at.getLocation().getLineNr()
+              : 1;
       throw errorAt(line, "invalid YAML: " + e.getMessage().lines().findFirst().orElse(""), e);
     }
   }
@@ -200,8 +199,6 @@ public final class YamlFile {
   private YamlException errorAt(int line, String problem, Throwable cause) {
     return new YamlException(name + ":" + line + ": " + problem, cause);
   }
-
-  
 
   private static <T> JsonDeserializer<T> scalar(
       Class<T> type, Function<String, Optional<T>> parse, T absent) {

@@ -1,19 +1,16 @@
 package io.rulemaker.common.yaml;
 
-import org.yaml.snakeyaml.nodes.MappingNode;
-import java.util.List;
 import io.rulemaker.cib.value.Typography;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
-import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.Tag;
@@ -28,7 +25,10 @@ final class YamlSyntax {
   static final int MAX_CHARACTERS = 3 << 20;
   static final int MAX_DEPTH = 100;
   private static final int MAX_ALIASES = 10_000;
-  static final String TOO_DEEP = "values are nested deeper than " + MAX_DEPTH + " levels; check the brackets and the indentation";
+  static final String TOO_DEEP =
+      "values are nested deeper than "
+          + MAX_DEPTH
+          + " levels; check the brackets and the indentation";
 
   /** The tag of a scalar whose type depends on the field that it is bound to. */
   static final Tag UNTYPED = new Tag("!");
@@ -74,7 +74,6 @@ final class YamlSyntax {
       throw YamlException.at(name, line, Typography.unexpected((char) e.getCodePoint()));
     } catch (YAMLException e) {
       throw YamlException.at(name, 1, explainLimit(String.valueOf(e.getMessage())));
-    
     }
   }
 
@@ -122,7 +121,7 @@ final class YamlSyntax {
     if (message.startsWith("Nesting Depth")) {
       return TOO_DEEP;
     }
-    
+
     return message.startsWith("Number of aliases")
         ? "the file has more than " + MAX_ALIASES + " aliases; split it"
         : "invalid YAML: " + message.lines().findFirst().orElse("");
@@ -133,7 +132,9 @@ final class YamlSyntax {
     // The parser notices a missing space only where the next key or item begins.
     int first = e.getContextMark() == null ? line - 1 : e.getContextMark().getLine() + 1;
     List<String> lines = text.lines().toList();
-    for (int at = Math.min(line, lines.size()); at >= Math.max(1, Math.min(first, line - 1)); at--) {
+    for (int at = Math.min(line, lines.size());
+        at >= Math.max(1, Math.min(first, line - 1));
+        at--) {
       String written = lines.get(at - 1).strip();
       Optional<String> cause =
           written.startsWith("```")

@@ -85,7 +85,13 @@ class YamlFileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1d,P1D", "60 days,P60D", "1h30m,PT90M", "2w,P14D", "1.5,PT1.5S", "5Min,PT5M", "P90D,P90D"
+    "1d,P1D",
+    "60 days,P60D",
+    "1h30m,PT90M",
+    "2w,P14D",
+    "1.5,PT1.5S",
+    "5Min,PT5M",
+    "P90D,P90D"
   })
   void durationHasItsUsualMeaning(String written, Duration meant) throws YamlException {
     assertEquals(meant, items("- time: " + written).get(0).time());

@@ -9,7 +9,6 @@ import io.rulemaker.rules.check.NameKind;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,20 +16,31 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PolicyWarnings {
   private static final List<String> BUILT_IN_ATTRIBUTES =
-      List.of("#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name", "standby", "maintenance");
+      List.of(
+          "#uname",
+          "#id",
+          "#kind",
+          "#is_dc",
+          "#cluster-name",
+          "#site-name",
+          "standby",
+          "maintenance");
 
   private PolicyWarnings() {}
 
   /** Returns the likely mistakes, as {@code file:line: problem; remedy}. */
   public static List<String> of(UserPolicies policies, ClusterNames names) {
-    return Stream.concat(policies.warnings().stream(), policies.unknownNames(names).stream()).toList();
+    return Stream.concat(policies.warnings().stream(), policies.unknownNames(names).stream())
+        .toList();
   }
 
   /** Adds the names that a cluster has, and the standard options. Returns its first argument. */
   public static ClusterNames addNames(ClusterNames names, Cluster cluster) {
     names.add(NameKind.NODE, cluster.nodes.stream().map(node -> node.name).toList());
     names.add(NameKind.RESOURCE, ResourceNames.all(cluster));
-    names.add(NameKind.AGENT, cluster.primitives().stream().map(each -> each.config.agent().toString()).toList());
+    names.add(
+        NameKind.AGENT,
+        cluster.primitives().stream().map(each -> each.config.agent().toString()).toList());
     names.add(NameKind.NODE_ATTRIBUTE, BUILT_IN_ATTRIBUTES);
     names.add(NameKind.META_ATTRIBUTE, optionNames(OptionGroup.metaAttributes()));
     names.add(NameKind.CLUSTER_OPTION, optionNames(OptionGroup.clusterProperties()));
@@ -52,7 +62,7 @@ public final class PolicyWarnings {
         addPairs(names, ofNode ? NameKind.NODE_ATTRIBUTE : NameKind.PARAMETER, element);
       }
       case "expression" -> addValue(names, NameKind.NODE_ATTRIBUTE, element, "attribute");
-      
+
       case "rsc_ticket" -> addValue(names, NameKind.TICKET, element, "ticket");
       case "ticket_state" -> addValue(names, NameKind.TICKET, element, "id");
       default -> {}
