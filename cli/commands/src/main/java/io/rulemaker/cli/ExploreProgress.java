@@ -59,6 +59,11 @@ final class ExploreProgress implements Explorer.Progress {
 
   /** Saves the finding at once, so that it is not lost if the search is interrupted. */
   @Override
+  public int maxRuns() {
+    return maxRuns;
+  }
+
+  @Override
   public void found(Finding finding) {
     String file = save(finding).toString();
     failures.add(

@@ -81,6 +81,7 @@ class SavedConfigurationTest extends CommandInDirectory {
   @Test
   void lookAlikeCharacterIsNamed() throws IOException {
     assertRejected(64, write("a.crm", "node n1\nproperty a=b\u200b"), "line 2", "ZERO WIDTH SPACE");
+    assertRejected(64, write("a.crm", "property a=\u001b[0m"), "ESCAPE");
     assertRejected(64, write("a.crm", "rsc_defaults resource-stickiness=–1"), "EN DASH");
     assertRejected(64, write("a.crm", "primitive a Dummy params b=c #later"), "'# '");
   }
@@ -95,6 +96,12 @@ class SavedConfigurationTest extends CommandInDirectory {
     assertMentions("büro");
     shown(load(0, file));
     assertMentions("büro");
+  }
+
+  @Test
+  void pcsScriptWithoutCommandsIsRejected() throws IOException {
+    run(65, "verify", "-x", write("cluster.pcs", "#!/bin/sh\n"));
+    assertMentions("no commands");
   }
 
   @Test

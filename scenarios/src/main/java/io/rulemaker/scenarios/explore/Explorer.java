@@ -52,6 +52,11 @@ public final class Explorer {
 
     /** Called with each finding as soon as it is shrunk. */
     void found(Finding finding);
+
+    /** Returns the number of runs after which the search stops, so that no more are prepared. */
+    default int maxRuns() {
+      return Integer.MAX_VALUE;
+    }
   }
 
   /**
@@ -117,7 +122,7 @@ public final class Explorer {
     int failedRuns = 0;
     int steps = 0;
     try (Lookahead<Run> attempted =
-        new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).iterator())) {
+        new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).limit(progress.maxRuns()).iterator())) {
       while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
         Run run = attempted.next();
         record(run, ++runs);

@@ -88,6 +88,9 @@ record PcsScript(Path script, String pcs) {
     List<Statement> edits = new ArrayList<>();
     Script parsed = parse();
     parsed.warnings().forEach(warning -> warnings.accept(script + ": " + warning));
+    if (parsed.statements().isEmpty()) {
+      throw INVALID_INPUT.exception("Cannot read '%s': the script has no commands.", script);
+    }
     for (Statement statement : parsed.statements()) {
       List<String> words = statement.words();
       String command = String.join(" ", words);

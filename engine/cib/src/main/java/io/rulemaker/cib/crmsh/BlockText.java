@@ -144,6 +144,7 @@ record BlockText(Set<String> referenced) {
     return c <= ' '
         || syntax.indexOf(c) >= 0
         || Character.isSpaceChar(c)
+        || Character.isISOControl(c)
         || Character.getType(c) == Character.FORMAT;
   }
 }

@@ -106,6 +106,7 @@ final class Lexer {
     } else if (startsValue && Typography.SINGLE_QUOTES.indexOf(c) >= 0) {
       quoted('\'' + Typography.SINGLE_QUOTES);
     } else if ((startsValue && Typography.DASHES.indexOf(c) >= 0)
+        || Character.isISOControl(c)
         || Character.getType(c) == Character.FORMAT) {
       throw new EditException(Typography.unexpected(c)).atLine(line);
     } else {
