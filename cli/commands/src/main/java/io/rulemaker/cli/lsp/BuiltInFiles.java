@@ -1,5 +1,6 @@
 package io.rulemaker.cli.lsp;
 
+import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySource;
@@ -48,7 +49,8 @@ final class BuiltInFiles implements AutoCloseable {
       }
       Path file = directory.file(source.file().replace('/', '-'));
       if (Files.notExists(file)) {
-        Files.writeString(file, source.text()).toFile().setReadOnly();
+        OutputFile.write(file, source.text());
+        file.toFile().setReadOnly();
       }
       return file;
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.rulemaker.common.thread;
 
+import java.util.Objects;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.rulemaker.common.DaemonThread;
@@ -54,7 +55,7 @@ public final class Lookahead<T> implements Iterator<T>, AutoCloseable {
       started.add(POOL.submit(tasks.next()::get));
     }
     try {
-      return Uninterruptibles.getUninterruptibly(started.remove());
+      return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(started.remove()));
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(e.getCause() == null ? e : e.getCause());
       throw new IllegalStateException(e);
