@@ -105,6 +105,12 @@ class SavedConfigurationTest extends CommandInDirectory {
   }
 
   @Test
+  void blankLinesMayPrecedeTheXmlDeclaration() throws IOException {
+    String file = write("a.xml", "\n  <?xml version='1.0'?>" + DESCRIBED);
+    assertEquals(shown(load(0, file)), shown(file));
+  }
+
+  @Test
   void xmlInAnUndeclaredEncodingIsRejected() throws IOException {
     assertRejected(65, write("a.xml", DESCRIBED, ISO_8859_1), "encoding");
   }

@@ -160,7 +160,7 @@ final class CibParser extends DefaultHandler2 {
   private void requireValidNames(String[] pairs) throws SAXException {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < pairs.length; i += 2) {
-      if (!pairs[i].matches("[\\p{L}_][^:]*")) {
+      if (!pairs[i].matches(":?[\\p{L}_][^:]*")) {
         throw rejected("invalid attribute name '" + oneLine(pairs[i]) + "' after a prefix");
       }
       if (!names.add(pairs[i])) {

@@ -1,5 +1,6 @@
 package io.rulemaker.cib;
 
+import java.io.PushbackInputStream;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
@@ -26,6 +27,8 @@ public final class CibReader {
 
   /** The maximum nesting depth of elements. */
   public static final int MAX_DEPTH = 200;
+
+  private static final int MAX_INDENT_BYTES = 256;
 
   private CibReader() {}
 
@@ -72,12 +75,22 @@ public final class CibReader {
   private static Element read(InputStream in, String name, String rootTag, String encoding)
       throws CibException {
     try {
-      InputSource source = new InputSource(new BoundedInput(decompressed(in)));
+      InputSource source = new InputSource(new BoundedInput(atDeclaration(decompressed(in))));
       source.setEncoding(encoding);
       return new CibParser(name, rootTag).parse(source);
     } catch (IOException e) {
       throw unreadable(name, e);
     }
+  }
+
+  /** Skips blanks before an XML declaration, which pasting often adds and XML forbids. */
+  private static InputStream atDeclaration(InputStream stream) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(stream, MAX_INDENT_BYTES);
+    byte[] start = in.readNBytes(MAX_INDENT_BYTES);
+    String rest = new String(start, StandardCharsets.ISO_8859_1).stripLeading();
+    int skipped = rest.startsWith("<?xml") ? start.length - rest.length() : 0;
+    in.unread(start, skipped, start.length - skipped);
+    return in;
   }
 
   /** Reads a document with any root element, and keeps the comments inside that element. */
