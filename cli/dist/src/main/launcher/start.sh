@@ -52,6 +52,17 @@ run_in_service() {
   [ -z "$prefix" ] || RULEMAKER=$self PERL5OPT='' exec "$client" "$@"
 }
 
+# Succeeds if a command replays enough files to repay the optimizing JIT compiler.
+has_many_scenarios() {
+  local word paths=()
+  if [ "$1" = policy ]; then shift; fi
+  for word in "${@:2}"; do
+    if [[ $word != -* && -e $word ]]; then paths+=("$word"); fi
+  done
+  [ ${#paths[@]} != 0 ] || [ "$1" = test ] || return 1
+  (($(find "${paths[@]:-.}" -name '*.y*ml' 2> /dev/null | head -n 150 | wc -l) == 150))
+}
+
 # Replaces this process with the JVM. The command selects the argument files and the class archive.
 start_jvm() {
   [ "${1:-}" != --own-process ] || shift
@@ -63,7 +74,13 @@ start_jvm() {
     "try executors") files="node $quiet" kind=$batch_archive ;; # measures the leader as a service
     "try mutants") files="short $quiet" ;; # compiles the protocol again for each mutant
     "conformance "* | "explore "* | "bench "* | "try "*) files=$quiet kind=$batch_archive ;;
-    "replay "* | "policy check" | "policy test") files="short offline $quiet" kind=offline ;;
+    "replay "* | "policy check" | "policy test")
+      files="short offline $quiet" kind=offline
+      if [ "${2:-}" != check ] && has_many_scenarios "$@"; then
+        files=$quiet
+        options+=(-XX:+UseSerialGC)
+      fi
+      ;;
     *) files="short $quiet" ;;
   esac
   for file in $files; do options+=("@$launcher_files/$file.options"); done

@@ -70,6 +70,18 @@ class LauncherTest {
         output);
   }
 
+  @ParameterizedTest
+  @CsvSource({"replay -q s, 149, true", "replay -q s, 150, false", "policy test, 150, false"})
+  void usesOptimizingCompilerForManyScenarios(String command, int files, boolean quickOnly)
+      throws IOException {
+    Launchers.checkOut(home, ARCHIVING_JVM);
+    String script = "mkdir s && touch s/{1..%s}.yaml && ./rulemaker %s".formatted(files, command);
+
+    String output = shell(script).output();
+
+    assertEquals(quickOnly, output.contains("short.options"), output);
+  }
+
   /** The files of an upgrade have the time of their commit, which can precede the archive. */
   @Test
   void replacesClassArchiveOnlyIfJarChanges() throws IOException {

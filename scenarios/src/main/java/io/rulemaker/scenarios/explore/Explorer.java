@@ -122,7 +122,10 @@ public final class Explorer {
     int failedRuns = 0;
     int steps = 0;
     try (Lookahead<Run> attempted =
-        new Lookahead<>(Stream.generate(() -> task(randomRun(seeds.split()))).limit(progress.maxRuns()).iterator())) {
+        new Lookahead<>(
+            Stream.generate(() -> task(randomRun(seeds.split())))
+                .limit(progress.maxRuns())
+                .iterator())) {
       while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
         Run run = attempted.next();
         record(run, ++runs);
