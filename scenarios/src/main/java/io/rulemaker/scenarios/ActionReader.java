@@ -129,6 +129,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
         switch (key) {
           case "step" -> title = parser.readValueAs(String.class);
           case "expect" -> expect = value(parser, WrittenExpectations.class);
+          case "steps" -> throw new IllegalArgumentException("requires 'for-each' beside it");
           default -> actions.add(keyword(key, parser).read(parser));
         }
       } catch (IllegalArgumentException e) {
@@ -146,7 +147,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
       return KEYWORDS.get(key);
     }
     List<String> valid = new ArrayList<>(KEYWORDS.keySet());
-    valid.addAll(List.of("step", "expect", "for-each"));
+    valid.addAll(List.of("step", "expect", "for-each", "steps"));
     throw JsonMappingException.from(parser, YamlFile.unknown("key", key, valid));
   }
 
