@@ -30,6 +30,7 @@ import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.simulator.CibQueries;
 import io.rulemaker.simulator.Timing;
 import java.nio.file.Path;
@@ -171,7 +172,8 @@ class ForecastAccuracyTest {
     cib = cluster.cib().set("execution-date", Long.toString(START_MS / 1000));
     places =
         ServiceLocations.of(
-            new View(cluster.virtual().scheduler(cib), cib, START_MS / 1000).cluster());
+            new View(new SchedulerSession(cluster.virtual().scheduler(cib)), cib, START_MS / 1000)
+                .cluster());
   }
 
   private void check(FailureForecast forecast) throws Exception {
