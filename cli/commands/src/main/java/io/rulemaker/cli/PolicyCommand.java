@@ -21,16 +21,17 @@ import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.model.Cluster;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,23 +73,24 @@ final class PolicyCommand {
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
               description =
-                  "Warn if a policy names a node or resource that is not in this CIB or crmsh"
-                      + " file.")
+                  "Check the names of nodes, resources, attributes and agents against this CIB or crmsh file.")
           Path cluster)
       throws CibException {
     output.rejectXml();
-    PolicySet policies =
-        EffectivePolicies.requireAnnotations(EffectivePolicies.of(List.of(), files));
-    if (cluster == null) {
-      policies.user().ifPresent(user -> user.warnings().forEach(output.console::error));
-    } else {
+    List<PolicySource> sources = EffectivePolicies.read(files);
+    if (cluster != null) {
       Element cib = ClusterFile.read(cluster, Status.NODES_UP);
       SchemaUpgrade.upgrade(cib, output.console::error);
-      Cluster configured =
-          new Scheduler(policies).readConfiguration(new ClusterSnapshot(cib, Cibs.nowSeconds()));
-      EffectivePolicies.warnings(configured).forEach(output.console::error);
+      ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.nowSeconds());
+      EffectivePolicies.check(sources, set -> new Scheduler(set).readConfiguration(snapshot))
+          .forEach(output.console::error);
     }
-    int rules = policies.user().orElseThrow().size();
+    Optional<UserPolicies> user =
+        EffectivePolicies.requireAnnotations(EffectivePolicies.of(sources)).user();
+    if (cluster == null) {
+      user.ifPresent(each -> each.warnings().forEach(output.console::error));
+    }
+    int rules = user.map(UserPolicies::size).orElse(0);
     output.show(
         Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
   }
@@ -107,11 +109,18 @@ final class PolicyCommand {
               names = "--stdio",
               description =
                   "Use standard input and output (default). Some editors pass this option.")
-          boolean stdio) {
+          boolean stdio,
+      @Option(
+              names = {"-x", "--xml-file"},
+              paramLabel = "CLUSTER",
+              description =
+                  "Complete and check names with this CIB or crmsh file (default: the clusters of the policy's scenarios).")
+          Path cluster) {
     // As with --watch, the results of a reused process must not reach the disk cache.
     try (ConfinedPolicyCompiler compiler = ConfinedPolicyCompiler.reusingProcess(console::warn)) {
       compiler.startEarly();
-      return PolicyLanguageServer.serve(System.in, System.out, compiler)
+      return PolicyLanguageServer.serve(
+              System.in, System.out, compiler, Optional.ofNullable(cluster))
           ? ExitCodes.OK
           : ExitCodes.PROBLEM_FOUND;
     }

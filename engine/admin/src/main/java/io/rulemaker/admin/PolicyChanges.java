@@ -15,7 +15,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -128,8 +127,7 @@ public final class PolicyChanges {
   record Warnings(Element cib, List<PolicySource> policies) implements Analysis<List<String>> {
     @Override
     public List<String> run() {
-      PolicySet loaded = EffectivePolicies.requireAnnotations(EffectivePolicies.of(policies));
-      return EffectivePolicies.warnings(Cibs.observe(cib, loaded));
+      return EffectivePolicies.check(policies, loaded -> Cibs.observe(cib, loaded));
     }
   }
 

@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.xml.sax.InputSource;
 
 /**
  * Reads CIB documents, either plain or compressed with gzip or bzip2. DTDs and external entities
@@ -25,6 +27,8 @@ public final class CibReader {
 
   /** The maximum nesting depth of elements. */
   public static final int MAX_DEPTH = 200;
+
+  private static final int MAX_INDENT_BYTES = 256;
 
   private CibReader() {}
 
@@ -64,11 +68,29 @@ public final class CibReader {
 
   /** Reads a document with the given root element, such as {@code transition_graph}. */
   public static Element read(InputStream in, String name, String rootTag) throws CibException {
+    return read(in, name, rootTag, null);
+  }
+
+  /** Reads a document in the given encoding or, if that is null, in the one that it declares. */
+  private static Element read(InputStream in, String name, String rootTag, String encoding)
+      throws CibException {
     try {
-      return new CibParser(name, rootTag).parse(new BoundedInput(decompressed(in)));
+      InputSource source = new InputSource(new BoundedInput(atDeclaration(decompressed(in))));
+      source.setEncoding(encoding);
+      return new CibParser(name, rootTag).parse(source);
     } catch (IOException e) {
       throw unreadable(name, e);
     }
+  }
+
+  /** Skips blanks before an XML declaration, which pasting often adds and XML forbids. */
+  private static InputStream atDeclaration(InputStream stream) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(stream, MAX_INDENT_BYTES);
+    byte[] start = in.readNBytes(MAX_INDENT_BYTES);
+    String rest = new String(start, StandardCharsets.ISO_8859_1).stripLeading();
+    int skipped = rest.startsWith("<?xml") ? start.length - rest.length() : 0;
+    in.unread(start, skipped, start.length - skipped);
+    return in;
   }
 
   /** Reads a document with any root element, and keeps the comments inside that element. */
@@ -82,7 +104,8 @@ public final class CibReader {
 
   /** Parses a document with the given root element from a string. */
   public static Element parse(String text, String name, String rootTag) throws CibException {
-    return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, rootTag);
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return read(new ByteArrayInputStream(bytes), name, rootTag, "UTF-8");
   }
 
   /** Creates the exception for a file or stream that cannot be read. */

@@ -4,10 +4,12 @@ import static io.rulemaker.rules.check.Expressions.mistake;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.FieldAccessExpr;
 import io.rulemaker.rules.check.Type.Kind;
 import io.rulemaker.rules.event.ClusterEvent;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.PatternSyntaxException;
 
@@ -128,12 +130,33 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     }
     if (!comparison.isRelational()) {
       rule.refer(type.meaning(), right);
+      namedBy(comparison.left()).ifPresent(kind -> rule.refer(kind, right));
+      namedBy(right).ifPresent(kind -> rule.refer(kind, comparison.left()));
     } else if (type.is(Kind.TEXT)
         && other.is(Kind.TEXT)
         && type.meaning() == null
         && other.meaning() == null) {
       warnAboutTextOrder(right);
     }
+  }
+
+  /** Returns what a field of a fact, or a variable that is bound to one, names. */
+  private Optional<NameKind> namedBy(Expression operand) {
+    Expression plain = Expressions.unwrap(operand);
+    if (plain instanceof FieldAccessExpr access) {
+      return access
+          .getScope()
+          .findData(ParsedPolicy.TYPE)
+          .flatMap(owner -> NameKind.of(owner.raw(), access.getNameAsString()));
+    }
+    String name = Expressions.name(plain);
+    Scope scope = expressions.scope();
+    if (name != null && scope.subject() != null && scope.subject().fields().contains(name)) {
+      return NameKind.of(scope.subject().raw(), name);
+    }
+    return Optional.ofNullable(scope.get(name))
+        .filter(variable -> variable.match() != null && variable.field() != null)
+        .flatMap(variable -> NameKind.of(variable.match().type().raw(), variable.field()));
   }
 
   /** Warns about {@code <} or {@code >} on strings, unless a literal shows which order is meant. */

@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.explore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.thread.Lookahead;
 import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -23,6 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Searches for sequences of faults that violate an invariant, and shrinks the first failure with
@@ -49,6 +52,11 @@ public final class Explorer {
 
     /** Called with each finding as soon as it is shrunk. */
     void found(Finding finding);
+
+    /** Returns the number of runs after which the search stops, so that no more are prepared. */
+    default int maxRuns() {
+      return Integer.MAX_VALUE;
+    }
   }
 
   /**
@@ -113,14 +121,19 @@ public final class Explorer {
     int runs = 0;
     int failedRuns = 0;
     int steps = 0;
-    while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
-      Run run = randomRun(seeds.split());
-      attempt(run);
-      record(run, ++runs);
-      failedRuns += run.failure().isPresent() ? 1 : 0;
-      steps += run.steps().size();
-      run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
-      neverRan.retainAll(run.neverRan());
+    try (Lookahead<Run> attempted =
+        new Lookahead<>(
+            Stream.generate(() -> task(randomRun(seeds.split())))
+                .limit(progress.maxRuns())
+                .iterator())) {
+      while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
+        Run run = attempted.next();
+        record(run, ++runs);
+        failedRuns += run.failure().isPresent() ? 1 : 0;
+        steps += run.steps().size();
+        run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
+        neverRan.retainAll(run.neverRan());
+      }
     }
     Set<String> attributes =
         space.faults().contains(Fault.ATTRIBUTE) ? space.attributes().keySet() : Set.of();
@@ -133,6 +146,13 @@ public final class Explorer {
         intended,
         runs == 0 ? Set.of() : neverRan,
         runs == 0 ? List.of() : UnsetAttribute.affecting(baseline.lastState(), neverRan));
+  }
+
+  private Supplier<Run> task(Run run) {
+    return () -> {
+      attempt(run);
+      return run;
+    };
   }
 
   private SearchSpace space() throws ScenarioException {
@@ -204,7 +224,7 @@ public final class Explorer {
         new Shrinker(space.faults(), fewer -> reproduce(fewer, expected)).shrink(run.steps());
     String actual = runOf(steps).on(scenario, policies).failure().orElseThrow().actual();
     List<String> lines = new ArrayList<>();
-    steps.forEach(step -> lines.add(YamlTree.block(step, "").stripTrailing()));
+    steps.forEach(step -> lines.add(YamlTree.block(step).stripTrailing()));
     String text =
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);

@@ -15,6 +15,7 @@ import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scenarios.Invariant;
+import io.rulemaker.scenarios.RepeatedSteps;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
@@ -85,7 +86,7 @@ public final class StartingPoint {
    */
   public static StartingPoint ofScenario(Path file, Invariants invariants)
       throws YamlException, ScenarioException {
-    YamlFile yaml = ForeignFiles.readYaml(file);
+    YamlFile yaml = RepeatedSteps.expand(file, ForeignFiles.readYaml(file));
     Scenario scenario = ScenarioReader.bind(file, yaml);
     if (invariants != null && yaml.has("/" + INVARIANTS)) {
       throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");

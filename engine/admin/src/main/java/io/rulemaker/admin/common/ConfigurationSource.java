@@ -5,13 +5,18 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.crmsh.Script;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.OperatingState;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.Utf8;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +40,14 @@ public record ConfigurationSource(String name, String text) {
     try {
       byte[] bytes =
           file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
-      return new ConfigurationSource(file, new String(bytes, StandardCharsets.UTF_8));
+      BufferedInputStream in = new BufferedInputStream(new ByteArrayInputStream(bytes));
+      return new ConfigurationSource(
+          file,
+          ClusterReader.isXml(in)
+              ? CibWriter.write(CibReader.read(in, file, null))
+              : Utf8.decode(bytes));
+    } catch (CibException e) {
+      throw INVALID_INPUT.exception(e);
     } catch (IOException e) {
       throw AdminException.cannotRead(file, e);
     }
@@ -75,6 +87,17 @@ public record ConfigurationSource(String name, String text) {
   /** Returns the operating state that was changed or deleted in a CIB after it was saved. */
   public List<String> editedOperatingState() {
     return root().equals("cib") ? OperatingState.removeSnapshot(xml()) : List.of();
+  }
+
+  /** Returns a warning for each comment in crmsh text that may be meant as a command. */
+  public List<String> ignoredCommands() {
+    try {
+      return root().isEmpty()
+          ? Script.parse(text).warnings().stream().map(each -> name + ": " + each).toList()
+          : List.of();
+    } catch (EditException e) {
+      return List.of(); // Applying the text reports the error.
+    }
   }
 
   /** Returns a warning for each obsolete setting that {@link #configuration} omits. */

@@ -1,6 +1,7 @@
 package io.rulemaker.cib.crmsh;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Typography;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -132,7 +133,18 @@ record BlockText(Set<String> referenced) {
   /** Returns a word, quoted if necessary. */
   static String quoted(String word) {
     boolean plain =
-        !word.isEmpty() && word.chars().noneMatch(c -> c <= ' ' || "\"'\\".indexOf(c) >= 0);
+        !word.isEmpty() && word.chars().noneMatch(BlockText::needsQuotes) && !word.equals("#");
     return plain ? word : '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** Returns whether the lexer could take a character for syntax, or reject it. */
+  private static boolean needsQuotes(int c) {
+    String syntax =
+        "\"'\\" + Typography.DOUBLE_QUOTES + Typography.SINGLE_QUOTES + Typography.DASHES;
+    return c <= ' '
+        || syntax.indexOf(c) >= 0
+        || Character.isSpaceChar(c)
+        || Character.isISOControl(c)
+        || Character.getType(c) == Character.FORMAT;
   }
 }
