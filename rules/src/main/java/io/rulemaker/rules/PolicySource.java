@@ -108,7 +108,7 @@ public record PolicySource(String file, String text) {
           // A syntax error would quote whichever private file the link leads to.
           if (Files.isSymbolicLink(file)
               && isPolicyFile(file)
-              && !file.toRealPath().toString().endsWith(".drl")) {
+              && !file.toRealPath().toString().matches("(?is).*\\.drl")) {
             problems.add(
                 file + ": is a symbolic link to a file that is no policy (.drl); remove the link");
           } else {
@@ -127,7 +127,7 @@ public record PolicySource(String file, String text) {
 
   /** Returns whether a directory entry is a policy. Hidden files, such as an editor's, are not. */
   public static boolean isPolicyFile(Path entry) {
-    return entry.getFileName().toString().matches("[^.].*\\.drl");
+    return entry.getFileName().toString().matches("(?i)[^.].*\\.drl");
   }
 
   /** Returns the policy files in a directory, or the path itself if it is not a directory. */

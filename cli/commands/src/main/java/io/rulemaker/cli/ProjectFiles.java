@@ -69,7 +69,7 @@ final class ProjectFiles {
                       .matches(
                           Files.isDirectory(entry)
                               ? "(?!target$)[^.].*"
-                              : "[^.].*\\.(drl|(?i:ya?ml))"))
+                              : "[^.].*\\.(?i:drl|ya?ml)"))
           .sorted()
           .flatMap(entry -> in(entry, visited).stream())
           .toList();

@@ -159,7 +159,7 @@ final class RuleTrace {
   private void add(Object fact, Derivation rule, String word) {
     String text = SchedulerQueries.describe(fact);
     if (word == null || text.contains(word)) {
-      String file = rule.policy().endsWith(".drl") ? rule.policy() : files.get(rule.rule());
+      String file = rule.policy().matches("(?is).*\\.drl") ? rule.policy() : files.get(rule.rule());
       conclusions
           .computeIfAbsent(file == null ? rule.policy() : file, key -> new TreeMap<>())
           .computeIfAbsent(rule.rule(), key -> new TreeSet<>())

@@ -58,7 +58,7 @@ final class WatchedInputs {
   private static List<Object> versionsIn(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files
-          .filter(file -> file.getFileName().toString().matches("[^.].*\\.(drl|ya?ml)"))
+          .filter(file -> file.getFileName().toString().matches("[^.].*\\.(?i:drl|ya?ml)"))
           .sorted()
           .map(file -> valueOf(() -> version(file)))
           .toList();

@@ -50,4 +50,11 @@ class SavedPolicyProjectTest extends CommandInDirectory {
     run(78, "policy", "check", write("pasted.drl", text));
     assertMentions("pasted.drl" + line, cause);
   }
+
+  @Test
+  void policyWithCapitalExtensionIsNotSkipped() throws IOException {
+    write("RELEASE.DRL", POLICY.replace("NodeAttribute", "NodeAtribute"));
+    run(78, "policy", "check", directory.toString());
+    assertMentions("RELEASE.DRL", "NodeAtribute");
+  }
 }

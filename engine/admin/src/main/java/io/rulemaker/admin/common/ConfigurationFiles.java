@@ -41,7 +41,7 @@ public record ConfigurationFiles(
       boolean directory = new File(argument).isDirectory();
       for (String file : directory ? list(argument) : List.of(argument)) {
         ConfigurationSource source = ConfigurationSource.read(file);
-        if (file.endsWith(".drl")) {
+        if (file.matches("(?is).*\\.drl")) {
           policies.add(new PolicySource(new File(file).getName(), source.text()));
         } else {
           sources.add(source);
