@@ -78,11 +78,12 @@ record LookalikeLint(RuleAnalysis rule, ToLongFunction<String> usesInConditions)
 
   private void checkChangingSet(Insertion insertion) {
     if (insertion.type().raw() == MoveLimit.class
+        && insertion.arguments().containsKey("periodSeconds")
         && rule.matches.stream()
             .anyMatch(match -> match.required() && match.type().raw() == Running.class)) {
       rule.warn(
           insertion.conclusion().line(),
-          "removes a resource from the MoveLimit when it moves, so its move does not count; select"
+          "removes a resource from the MoveLimit when it moves, so its move does not count for the period; select"
               + " the resources by their configuration, not by Running");
     }
   }

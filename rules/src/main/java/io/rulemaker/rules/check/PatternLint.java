@@ -175,7 +175,8 @@ record PatternLint(RuleAnalysis rule, Match match) {
             limits.get(0),
             limits.get(1));
       }
-      if (comparison.selects() && Expressions.literal(value) instanceof String word) {
+      if ((comparison.selects() || (comparison.isRelational() && field.equals("date")))
+          && Expressions.literal(value) instanceof String word) {
         checkWord(field, word, line);
       }
     }

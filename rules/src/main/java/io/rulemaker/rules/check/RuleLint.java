@@ -28,6 +28,8 @@ record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
   private static final List<Class<?>> RESOURCE_FACT_TYPES =
       List.of(Running.class, FailCount.class, LastStart.class, LastPromotion.class);
 
+  private static final int NO_BREAK_SPACE = 0xA0;
+
   private static final List<String> FIRING_ORDER_ATTRIBUTES =
       List.of("salience", "no-loop", "lock-on-active");
 
@@ -49,6 +51,18 @@ record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
             name);
       }
     }
+    body.stream()
+        .flatMapToInt(String::codePoints)
+        .filter(
+            character ->
+                Character.getType(character) == Character.FORMAT || character == NO_BREAK_SPACE)
+        .findFirst()
+        .ifPresent(
+            character ->
+                rule.warn(
+                    descriptor.getLine(),
+                    "has the invisible character %s in a string, which then differs from the same text without it; retype the string",
+                    Character.getName(character)));
     boolean isParent =
         rule.names.rules().values().stream()
             .anyMatch(other -> descriptor.getName().equals(other.getParentName()));

@@ -124,12 +124,55 @@ class MoveLimitTest {
   }
 
   @Test
+  void operatorsMoveSkipsTheQueueOfDrain() throws Exception {
+    passes(
+        directory,
+        GUESTS,
+        limit(1, ""),
+        "standby: n3, during: {action: stop a on n3, move: {resource: c, to: n1}}"
+            + ", expect: {order: [stop c on n3, stop b on n3]}");
+  }
+
+  @Test
   void dependentResourcesMoveTogether() throws Exception {
     passes(
         directory,
         GUESTS + "order b-first Mandatory: c a\ncolocation a-with-c inf: a c\n",
         limit(1, HOURLY),
         BETTER + ", expect: {running: {a: n2, b: n3, c: n2}}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start, ''", "migrate_to, meta allow-migrate=true"})
+  void failedMoveUsesThePeriod(String operation, String meta) throws Exception {
+    passes(
+        directory,
+        guest("a", meta) + guest("b", meta),
+        limit(1, HOURLY),
+        "operation-fails: {resource: a, operation: %s, times: 1}".formatted(operation),
+        BETTER + ", wait: 1m, expect: {running: {b: n3}}");
+  }
+
+  @Test
+  void highestFiniteScoreWaitsButOperatorMovesGroup() throws Exception {
+    passes(
+        directory,
+        GROUP + "location home shop 10: n3\nlocation high shop rule 999000: defined better\n",
+        limit(0, ""),
+        BETTER + ", expect: {nothing-moved: true}",
+        "move: {resource: shop, to: n1}, expect: {running: {shop: n1}}");
+  }
+
+  @Test
+  void instancesOfCloneTakeTurns() throws Exception {
+    passes(
+        directory,
+        "primitive w Dummy op monitor interval=10s\n"
+            + "clone ws w meta clone-max=2 clone-node-max=2 globally-unique=true\n"
+            + "location home ws 500: n3\nlocation better ws rule 1000: defined better\n",
+        limit(1, ".withPeriodSeconds( 100 )"),
+        BETTER + ", wait: 50s, expect: {running: {ws: [n2, n3]}}",
+        "wait: 60s, expect: {running: {ws: [n2]}}");
   }
 
   @Test

@@ -80,6 +80,8 @@ final class ConditionExplainer {
       addObstacle(owner, describeBlock(cluster, resource), "");
     } else if (resource.seen.maintenance()) {
       addObstacle(owner, "in maintenance mode", "");
+    } else if (resource.placement.awaitedLimit() != null) {
+      addObstacle(owner, "waiting for its turn under the " + resource.placement.awaitedLimit(), "");
     } else if (!resource.isManaged() && !(resource.config.managed() && lacksFenceDevice())) {
       boolean configured = resource.config.meta("is-managed") != null;
       addObstacle(owner, configured ? "unmanaged (is-managed=false)" : "unmanaged", "is-managed");

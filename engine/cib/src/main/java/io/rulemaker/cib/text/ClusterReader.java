@@ -189,7 +189,8 @@ public final class ClusterReader {
           "Cannot read '"
               + name
               + "': unrecognized format; expected a CIB in XML, or a crmsh configuration."
-              + " A script of pcs commands must be named *.pcs");
+              + " Remove any text before the first element or statement, such as a prompt."
+              + " A script of pcs commands must be named *.pcs, and cannot be used in a scenario");
     }
     try {
       Script script = Script.parseCluster(text);

@@ -43,6 +43,8 @@ public final class Placement {
   /** The scores that rank instances for promotion, but do not decide which are eligible. */
   public final List<LocationPreference> promotionPreferences = new ArrayList<>();
 
+  private String awaitedLimit;
+
   Placement(ResourceConfig config) {
     priority = config.priority();
     nextRole = config.disabled() ? config.requestedRole() : Role.UNKNOWN;
@@ -177,5 +179,16 @@ public final class Placement {
 
   public void countAsUnpromoted() {
     countsAsUnpromoted = true;
+  }
+
+  /** Leaves the resource where it is until a move limit, which the text names, lets it move. */
+  public void awaitTurn(String limit) {
+    markUnmanaged();
+    awaitedLimit = limit;
+  }
+
+  /** Returns the move limit for which the resource is left alone, or null. */
+  public String awaitedLimit() {
+    return awaitedLimit;
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.place;
 import static java.util.Collections.disjoint;
 
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.demand.MoveLimit;
 import io.rulemaker.rules.place.PromotionPreference;
@@ -28,19 +29,29 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Postpones the moves that exceed a {@link MoveLimit}. One trial assignment shows what would move,
- * and another what moves even if everything is held back. A resource is held by a finite score, so
- * a limit never overrides a ban and never stops anything. On a node in standby, where no score
+ * and another what moves even if everything is held back. A resource is held by stickiness, so a
+ * limit never overrides a ban and never stops anything. On a node in standby, where no score
  * counts, it is left alone until its turn.
  */
 @NullMarked
 public final class MoveLimits {
-  /** Outweighs any preference, but not a mandatory constraint. */
-  private static final int HOLDING_SCORE = 500_000;
+  /** Outweighs any sum of promotion scores, but not a mandatory constraint. */
+  private static final int PRIMARY_SCORE = 50 * Score.INFINITY;
 
-  private record Limit(String name, int moves, int periodSeconds) {}
+  private record Limit(String name, int moves, int periodSeconds) {
+    String reason() {
+      return "move limit '" + name + "'";
+    }
+  }
 
   /** The top-level resources under a limit, by ID, each with the rule that put it there. */
   private final Map<Limit, Map<String, Derivation>> limits = new LinkedHashMap<>();
+
+  /** The moves that each limit's period already contains. */
+  private final Map<Limit, Long> used = new HashMap<>();
+
+  /** How many instances of each clone may move in this decision. */
+  private final Map<String, Long> permittedInstances = new HashMap<>();
 
   private final Cluster cluster;
 
@@ -84,11 +95,14 @@ public final class MoveLimits {
     Set<String> released = new HashSet<>(wanted.underWay);
     for (Set<String> unit : waiting) {
       if (!disjoint(unit, wanted.underWay)
+          || !disjoint(unit, wanted.mandated)
           || !disjoint(wanted.withPrerequisites(unit), wanted.impaired)) {
         released.addAll(unit);
       }
     }
     waiting.removeIf(released::containsAll);
+    limits.keySet().forEach(limit -> used.put(limit, completedMoves(limit)));
+    wanted.underWay.forEach(id -> holdInstances(wanted, id, 0));
     if (waiting.isEmpty()) {
       return;
     }
@@ -101,11 +115,9 @@ public final class MoveLimits {
     }
     waiting.removeIf(released::containsAll);
     waiting.sort(Comparator.comparing(unit -> standbyNodes(cluster, unit).isEmpty()));
-    Map<Limit, Long> completed = new HashMap<>();
-    limits.keySet().forEach(limit -> completed.put(limit, completedMoves(limit)));
     for (Set<String> unit : waiting) {
-      if (limits.keySet().stream()
-          .allMatch(each -> permits(each, unit, released, completed.getOrDefault(each, 0L)))) {
+      if (limits.keySet().stream().allMatch(each -> permits(each, unit, released))) {
+        unit.forEach(id -> holdInstances(wanted, id, room(id, released)));
         released.addAll(unit);
       }
     }
@@ -117,27 +129,69 @@ public final class MoveLimits {
    * Returns whether a limit has room for a unit. A unit that is larger than the limit moves alone.
    * A node in standby is drained without a pause, because an operator is waiting for it.
    */
-  private boolean permits(Limit limit, Set<String> unit, Set<String> released, long completed) {
+  private boolean permits(Limit limit, Set<String> unit, Set<String> released) {
     Set<String> members = members(limit).keySet();
     long size = unit.stream().filter(members::contains).count();
     boolean drains = !standbyNodes(cluster, unit).isEmpty();
-    long used = released.stream().filter(members::contains).count() + (drains ? 0 : completed);
-    return size == 0 || used + size <= limit.moves || (used == 0 && (drains || limit.moves > 0));
+    long taken = running(limit, released) + (drains ? 0 : used.getOrDefault(limit, 0L));
+    return size == 0 || taken + size <= limit.moves || (taken == 0 && (drains || limit.moves > 0));
+  }
+
+  /** Counts the moves under a limit that are running or permitted. */
+  private long running(Limit limit, Set<String> released) {
+    return released.stream()
+        .filter(members(limit)::containsKey)
+        .mapToLong(id -> permittedInstances.getOrDefault(id, 1L))
+        .sum();
+  }
+
+  /** Returns how many more moves the limits of a resource permit, but at least one. */
+  private long room(String id, Set<String> released) {
+    return limits.keySet().stream()
+        .filter(limit -> members(limit).containsKey(id))
+        .mapToLong(
+            limit ->
+                Math.max(1, limit.moves - running(limit, released) - used.getOrDefault(limit, 0L)))
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Lets only some more instances of a clone begin their move. */
+  private void holdInstances(PlannedMoves wanted, String id, long permitted) {
+    List<String> instances = wanted.movingInstances.getOrDefault(id, List.of());
+    if (instances.isEmpty() || wanted.impaired.contains(id) || wanted.mandated.contains(id)) {
+      return;
+    }
+    permittedInstances.put(id, Math.max(1, Math.min(permitted, instances.size())));
+    List<String> held =
+        instances.stream().filter(each -> !wanted.underWay.contains(each)).skip(permitted).toList();
+    limits.forEach(
+        (limit, members) -> {
+          Derivation rule = members.get(id);
+          if (rule != null) {
+            held.forEach(instance -> stick(cluster, instance, limit.reason(), rule));
+          }
+        });
   }
 
   private Map<String, Derivation> members(Limit limit) {
     return limits.getOrDefault(limit, Map.of());
   }
 
-  /** Counts the moves within the period, and requests a decision for when each has left it. */
+  /**
+   * Counts the moves and failed starts within the period, and requests a decision for when each has
+   * left it.
+   */
   private long completedMoves(Limit limit) {
     if (limit.periodSeconds == 0) {
       return 0;
     }
     Set<String> names = new HashSet<>();
     Set<String> anonymous = new HashSet<>();
+    Set<String> all = new HashSet<>();
     for (String id : members(limit).keySet()) {
       Resource top = cluster.resource(id);
+      top.primitives().forEach(part -> all.add(part.historyId()));
       for (Resource service : top.hasInstances() ? top.children() : List.of(top)) {
         // A group moves with its first member. Anonymous instances record only their stops.
         for (Primitive first : service.primitives().stream().limit(1).toList()) {
@@ -157,7 +211,12 @@ public final class MoveLimits {
           entry.type() == RecordedEvent.Type.MOVE
               ? names.contains(entry.resource())
               : entry.type() == RecordedEvent.Type.STOP && anonymous.contains(entry.resource());
-      if (moved && !entry.failover() && expiry > cluster.now) {
+      // Otherwise a target that can run nothing would be tried with one resource after the other.
+      boolean failed =
+          entry.type() == RecordedEvent.Type.FAILURE
+              && all.contains(entry.resource())
+              && entry.detail().matches("start|migrate_to|migrate_from");
+      if ((failed || (moved && !entry.failover())) && expiry > cluster.now) {
         cluster.requestRecheckAt(expiry);
         count++;
       }
@@ -173,15 +232,25 @@ public final class MoveLimits {
             members.forEach(
                 (id, rule) -> {
                   if (!released.contains(id) && !wanted.impaired.contains(id)) {
-                    stick(target, id, "move limit '" + limit.name + "'", rule);
+                    stick(target, id, limit.reason(), rule);
                   }
                 }));
     for (Set<String> unit : waiting) {
       Set<Node> standby = standbyNodes(target, unit);
+      String limit =
+          limits.keySet().stream()
+              .flatMap(
+                  each ->
+                      unit.stream()
+                          .sorted()
+                          .filter(members(each)::containsKey)
+                          .map(id -> each.reason() + " of " + members(each).get(id)))
+              .findFirst()
+              .orElseThrow();
       wanted.withPrerequisites(unit).stream()
           .flatMap(id -> target.resource(id).primitives().stream())
           .filter(part -> !disjoint(part.seen.activeOn, standby))
-          .forEach(part -> part.placement.markUnmanaged());
+          .forEach(part -> part.placement.awaitTurn(limit));
     }
   }
 
@@ -190,10 +259,10 @@ public final class MoveLimits {
     for (Primitive part : target.resource(id).primitives()) {
       for (Node node : part.seen.activeOn) {
         if (!node.isBundleNode()) {
-          conclusions.add(new Stickiness(id, node.name, HOLDING_SCORE, reason));
+          conclusions.add(new Stickiness(id, node.name, Score.INFINITY, reason));
         }
         if (part.role() == Role.PROMOTED) {
-          conclusions.add(new PromotionPreference(id, node.name, HOLDING_SCORE, reason));
+          conclusions.add(new PromotionPreference(id, node.name, PRIMARY_SCORE, reason));
         }
       }
     }

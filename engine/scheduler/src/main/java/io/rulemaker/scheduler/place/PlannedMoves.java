@@ -1,7 +1,11 @@
 package io.rulemaker.scheduler.place;
 
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Ordering;
@@ -28,11 +32,17 @@ final class PlannedMoves {
   /** The resources that change their nodes or their primary, in the order of the assignment. */
   final Set<String> moving = new LinkedHashSet<>();
 
-  /** The resources whose start, stop or migration has begun. */
+  /** The resources, and their instances, whose start, stop, migration or recovery has begun. */
   final Set<String> underWay = new HashSet<>();
 
   /** The resources that have failed, were lost, or will no longer run or have a primary. */
   final Set<String> impaired = new HashSet<>();
+
+  /** The resources that a mandatory preference, such as an operator's move, sends elsewhere. */
+  final Set<String> mandated = new HashSet<>();
+
+  /** The IDs of the instances that change their node, by clone. */
+  final Map<String, List<String>> movingInstances = new HashMap<>();
 
   private final Map<String, Set<String>> prerequisites = new HashMap<>();
 
@@ -43,7 +53,7 @@ final class PlannedMoves {
         .filter(top -> !top.config.fenceDevice())
         .forEach(top -> classify(top, stops));
     assigned.colocations.stream()
-        .filter(each -> each.mandatory() && each.score() > 0)
+        .filter(Colocation::mandatory)
         .forEach(each -> addPrerequisite(each.dependent(), each.primary()));
     assigned.orderings.forEach(this::addPrerequisite);
   }
@@ -54,8 +64,20 @@ final class PlannedMoves {
     Set<Node> to = nextNodes(parts, part -> true);
     Set<Node> primaries = currentNodes(parts, part -> part.role() == Role.PROMOTED);
     Set<Node> nextPrimaries = nextNodes(parts, part -> part.nextRole() == Role.PROMOTED);
-    if (isExchanged(from, to) || isExchanged(primaries, nextPrimaries)) {
+    List<Primitive> leaving = parts.stream().filter(PlannedMoves::changesNode).toList();
+    if (isExchanged(from, to) || isExchanged(primaries, nextPrimaries) || !leaving.isEmpty()) {
       moving.add(top.id);
+    }
+    if (leaving.stream().anyMatch(part -> part.placement.assignedScore() >= Score.INFINITY)) {
+      mandated.add(top.id);
+    }
+    if (top instanceof Clone clone) {
+      movingInstances.put(
+          top.id,
+          clone.instances.stream()
+              .filter(instance -> instance.primitives().stream().anyMatch(leaving::contains))
+              .map(instance -> instance.id)
+              .toList());
     }
     boolean stopsPart =
         !top.hasInstances()
@@ -67,15 +89,31 @@ final class PlannedMoves {
         || parts.stream().anyMatch(Primitive::hasFailed)) {
       impaired.add(top.id);
     }
-    if ((primaries.isEmpty() && !nextPrimaries.isEmpty())
-        || parts.stream().anyMatch(part -> isUnderWay(part, stops))) {
+    if (primaries.isEmpty() && !nextPrimaries.isEmpty()) {
       underWay.add(top.id);
     }
+    for (Primitive part : parts) {
+      if (isUnderWay(part, stops)) {
+        underWay.add(top.id);
+        underWay.add(part.parent instanceof Group instance ? instance.id : part.id);
+      }
+    }
+  }
+
+  private static boolean changesNode(Primitive part) {
+    Node next = part.placement.assigned();
+    return part.seen.active() && next != null && !part.seen.activeOn.contains(next);
   }
 
   private static boolean isUnderWay(Primitive part, InterruptedStops stops) {
     Task pending = part.seen.pendingTask();
-    return part.seen.startPending()
+    boolean recovers =
+        part.hasFailed()
+            && part.isManaged()
+            && !part.isBlocked()
+            && part.placement.assigned() != null;
+    return recovers
+        || part.seen.startPending()
         || (pending != null && pending != Task.MONITOR && pending != Task.NOTIFY)
         || part.migrationTarget() != null
         || !part.seen.danglingSources.isEmpty()

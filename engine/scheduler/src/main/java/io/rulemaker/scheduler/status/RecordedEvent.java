@@ -169,6 +169,7 @@ public record RecordedEvent(
         type == Type.FAILURE ? Failure.of(element) : null);
   }
 
+  /** A failover without another cause is a failure. */
   private static MoveCause causeOf(Element element) {
     return Arrays.stream(MoveCause.values())
         .filter(cause -> cause.name().equals(element.get("cause")))
@@ -196,7 +197,7 @@ public record RecordedEvent(
             .set("resource", resource.isEmpty() ? null : resource)
             .set("detail", detail.isEmpty() ? null : detail)
             .set("failover", failover() ? "true" : null)
-            .set("cause", cause == null ? null : cause.name())
+            .set("cause", cause == null || cause == MoveCause.FAILURE ? null : cause.name())
             .set("term", Long.toString(term));
     return failure == null ? event : failure.addTo(event);
   }
