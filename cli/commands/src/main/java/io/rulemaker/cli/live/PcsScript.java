@@ -119,7 +119,7 @@ record PcsScript(Path script, String pcs) {
 
   private Script parse() {
     try {
-      return Script.parseCluster(Utf8.read(script));
+      return Script.parsePcs(Utf8.read(script));
     } catch (IOException e) {
       throw AdminException.cannotRead(script, e);
     } catch (EditException e) {

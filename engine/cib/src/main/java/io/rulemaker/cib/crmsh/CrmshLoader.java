@@ -63,8 +63,11 @@ public final class CrmshLoader {
 
   /** Returns whether the text starts with a crmsh statement. */
   public static boolean recognizes(String text) {
+    return beginsWithStatement(text) || beginsWithStatement(Prompts.withoutRootPrompts(text));
+  }
+
+  static boolean beginsWithStatement(String text) {
     String first = Lexer.firstWord(text);
-    first = first.isEmpty() ? Lexer.firstWord(Prompts.withoutRootPrompts(text)) : first;
     return VERBS.contains(first) || CONSTRAINTS.contains(first) || IGNORED_VERBS.contains(first);
   }
 

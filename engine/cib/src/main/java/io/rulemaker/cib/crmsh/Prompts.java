@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /** Recognizes what terminals and web pages put before a statement, and commands in comments. */
 @NullMarked
 final class Prompts {
-  private static final String COMMAND = "(?=(?:sudo\\h+)?(?:crm|pcs|crm_attribute)\\h)";
+  private static final String COMMAND = "(?=(?:sudo\\h+)?(?:crm|pcs|crm_attribute)(?!\\S))";
 
   /** Matches a prompt and the words before a statement, or nothing. */
   static final Pattern PREFIX =
@@ -18,7 +18,7 @@ final class Prompts {
                   + COMMAND
                   + ")?")
               + "(?:sudo\\h+(?=pcs\\b|crm_attribute\\b))?"
-              + "(?:(?:sudo\\h+)?crm(?:\\h+-\\S+)*\\h+)?"
+              + "(?:(?:sudo\\h+)?crm(?:\\h+-\\S+)*(?!\\S)\\h*)?"
               + "(?:conf\\w*\\h+(?=\\S))?");
 
   /** Matches a line that feeds a here-document to crm. Group 1 is the word that ends it. */

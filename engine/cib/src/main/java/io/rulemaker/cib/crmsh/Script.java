@@ -17,11 +17,18 @@ public record Script(List<Statement> statements, List<String> warnings) {
   }
 
   /**
-   * Parses a text that describes a whole cluster. If it has nothing but comments, its commands were
-   * pasted with the root prompt.
+   * Parses a crmsh text that describes a whole cluster. Unless it begins with a statement, its
+   * commands were pasted with the root prompt.
    */
   public static Script parseCluster(String text) throws EditException {
+    return parse(CrmshLoader.beginsWithStatement(text) ? text : Prompts.withoutRootPrompts(text));
+  }
+
+  /** Parses a pcs script. If no line calls pcs, its commands were pasted with the root prompt. */
+  public static Script parsePcs(String text) throws EditException {
     Script script = parse(text);
-    return script.statements.isEmpty() ? parse(Prompts.withoutRootPrompts(text)) : script;
+    return script.statements.stream().anyMatch(each -> each.verb().matches("pcs|crm_attribute"))
+        ? script
+        : parse(Prompts.withoutRootPrompts(text));
   }
 }
