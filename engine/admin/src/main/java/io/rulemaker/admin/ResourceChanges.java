@@ -24,6 +24,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.membership.Command;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -254,22 +255,31 @@ public final class ResourceChanges {
       return ban(id, null, lifetime, promoted);
     }
     String expiry = expiry(lifetime);
-    return Change.edit(
-        (edit, state) -> {
-          Cluster cluster = Cibs.observe(state.cib());
-          ActiveNodes.requireMovable(cluster, id);
-          Resource resource = ActiveNodes.find(cluster, id);
-          if (resource != null
-              && ActiveNodes.of(resource).size() == 1
-              && ActiveNodes.runsOn(resource, node, promoted)) {
-            throw ALREADY_EXISTS.exception(
-                "Resource '%s' is already running on %s. To keep it there, add a location"
-                    + " constraint.",
-                id, node);
-          }
-          edit.move(id, target(node, promoted, expiry));
-          return "Requested move of " + id + " to " + node + until(id, expiry);
-        });
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              Cluster cluster = Cibs.observe(state.cib());
+              ActiveNodes.requireMovable(cluster, id);
+              Resource resource = ActiveNodes.find(cluster, id);
+              if (resource != null
+                  && ActiveNodes.of(resource).size() == 1
+                  && ActiveNodes.runsOn(resource, node, promoted)) {
+                throw ALREADY_EXISTS.exception(
+                    "Resource '%s' is already running on %s. To keep it there, add a location"
+                        + " constraint.",
+                    id, node);
+              }
+              edit.move(id, target(node, promoted, expiry));
+              Node target = cluster.nodes.named(node);
+              if (target != null
+                  && !context.connection().isOffline()
+                  && (!target.online() || target.standby())) {
+                context.warn(
+                    "warning: %s is %s, so %s moves there only when the node is online again"
+                        .formatted(node, target.online() ? "in standby" : "offline", id));
+              }
+              return "Requested move of " + id + " to " + node + until(id, expiry);
+            });
   }
 
   /**

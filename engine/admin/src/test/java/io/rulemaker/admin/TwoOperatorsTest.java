@@ -158,4 +158,19 @@ class TwoOperatorsTest {
   void changeOfSeveralVersionsOffersNoUndoOfTheFirst() {
     assertNull(apply(ResourceChanges.restart("web", null)).undo().change());
   }
+
+  @Test
+  void previewConfirmsNoOtherRequestWithTheSameEffect() {
+    assertOutdated(set("cluster-delay", "90s"), preview(set("batch-limit", "5")));
+  }
+
+  @Test
+  void previewOfMoveSaysThatItsTargetCannotRunIt() {
+    apply(standby("n2"));
+    Change move = ResourceChanges.move("web", "n2", "PT1H", false);
+
+    ChangeResult preview = admin.apply(move, ChangeOptions.DEFAULT.withDryRun(true));
+
+    assertTrue(preview.warnings().toString().contains("n2 is in standby"), preview::toString);
+  }
 }

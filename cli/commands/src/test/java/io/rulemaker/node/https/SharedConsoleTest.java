@@ -205,6 +205,38 @@ class SharedConsoleTest extends CommandsHttpsTest {
   }
 
   @Test
+  void loadingDraftWarnsOfColleaguesChangeToThePolicy() throws Exception {
+    logIn(second, "bob", BOBS_TOKEN);
+    for (Browser browser : List.of(first, second)) {
+      browser.click("header nav a", "Policies");
+      browser.await("document.querySelector('.rule textarea')");
+    }
+    second.value("document.querySelector('.rule textarea').focus()");
+    second.call("Input.insertText", Map.of("text", "// mine\n"));
+    second.click(".rule button", "Load");
+    second.click("dialog button", "Apply");
+    second.await("!document.querySelector('dialog').open");
+    cluster.policies = ConfiguredPolicies.of(cluster.cib);
+
+    first.awaitText(".rule .problem", "site.drl has changed");
+    first.click(".rule button", "Load");
+
+    first.awaitText("dialog .problem", "discards that change");
+    second.awaitText(".policy h2", "site.drl");
+    assertTrue(second.value("!document.querySelector('.rule .problem')").asBoolean());
+  }
+
+  @Test
+  void draftOfAnotherUserIsDiscarded() throws Exception {
+    first.value(
+        "sessionStorage.setItem('drafts', JSON.stringify({user: 'former', policies: [{name: 'x.drl', text: 'private'}]}))");
+    reload(first);
+    first.click("header nav a", "Policies");
+
+    first.await("document.querySelector('.rule textarea')?.value.includes('web prefers n1')");
+  }
+
+  @Test
   void recipeKeepsItsValuesButNotThePassword() throws Exception {
     first.click("header nav a", "New service");
     first.await("document.querySelector('input[type=password]')");

@@ -162,7 +162,7 @@ public final class ChangeContext {
         List.copyOf(messages),
         List.copyOf(warnings),
         prediction,
-        prediction == null ? null : ConfirmedChange.idOf(prediction, purpose),
+        prediction == null ? null : ConfirmedChange.idOf(prediction, purpose, messages),
         options.dryRun() || merged ? null : undo);
   }
 

@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATIO
 
 import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.agent.InstalledAgents;
-import io.rulemaker.admin.agent.MissingSoftware;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.TrialDecision;

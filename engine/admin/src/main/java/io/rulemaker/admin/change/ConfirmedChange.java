@@ -8,6 +8,7 @@ import io.rulemaker.membership.ChangePurpose;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Applies a change only if it still has the effect that its preview showed. The change is previewed
@@ -15,6 +16,9 @@ import java.util.function.Function;
  */
 final class ConfirmedChange {
   private static final int MAX_ATTEMPTS = 10;
+
+  /** The end of a lifetime differs between a preview and its confirmation. */
+  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:]+");
 
   private ConfirmedChange() {}
 
@@ -25,12 +29,22 @@ final class ConfirmedChange {
 
   /**
    * Returns the ID of a predicted effect. It ignores the configuration and the estimated times, so
-   * an unrelated change does not affect it. The purpose names the version that an undo reverts.
+   * an unrelated change does not affect it. The purpose names the version that an undo reverts. The
+   * first message names the request, so that the ID confirms no other one.
    */
-  static String idOf(ChangeResult.Prediction prediction, ChangePurpose purpose) {
+  static String idOf(
+      ChangeResult.Prediction prediction, ChangePurpose purpose, List<String> messages) {
     List<String> effects =
         prediction.effects().stream().map(ConfirmedChange::describe).sorted().toList();
-    String text = effects + " " + prediction.fenced().stream().sorted().toList() + " " + purpose;
+    String request = TIME.matcher(messages.stream().findFirst().orElse("")).replaceAll("");
+    String text =
+        effects
+            + " "
+            + prediction.fenced().stream().sorted().toList()
+            + " "
+            + purpose
+            + " "
+            + request;
     return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
   }
 

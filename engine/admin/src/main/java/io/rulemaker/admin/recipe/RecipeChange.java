@@ -3,9 +3,9 @@ package io.rulemaker.admin.recipe;
 import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
-import io.rulemaker.admin.agent.MissingSoftware;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.MissingSoftware;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;

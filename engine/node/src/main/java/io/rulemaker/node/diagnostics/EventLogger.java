@@ -114,7 +114,7 @@ public final class EventLogger {
   private static boolean isFailure(OperationRequest request, OperationResult result) {
     return switch (result.status()) {
       case CANCELLED -> false;
-        // A probe only reports the resource's state, so no exit code counts as a failure.
+      // A probe only reports the resource's state, so no exit code counts as a failure.
       case DONE -> !request.probes() && request.isUnexpectedExitCode(result.exitCode());
       default -> true;
     };

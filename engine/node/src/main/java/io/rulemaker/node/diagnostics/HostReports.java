@@ -1,6 +1,6 @@
 package io.rulemaker.node.diagnostics;
 
-import io.rulemaker.admin.agent.MissingSoftware;
+import io.rulemaker.admin.change.MissingSoftware;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;

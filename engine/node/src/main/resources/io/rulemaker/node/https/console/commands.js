@@ -75,7 +75,7 @@ const open = proposal => dispatchEvent(new CustomEvent('propose', {detail: propo
 
 /**
  * Opens the preview of a command.
- * @param more its `policies`, and `onRejected`, which takes over an error that has `fields`
+ * @param more its `policies`, a `warning`, `onApplied`, and `onRejected`, which takes over an error that has `fields`
  */
 export const propose = (words, more) => open({words, ...more});
 

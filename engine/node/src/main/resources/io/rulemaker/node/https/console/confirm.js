@@ -18,6 +18,7 @@ export class Confirmation extends Component {
   apply() {
     this.attempt(async () => {
       const result = await execute(this.props.proposal, this.state.preview.previewId);
+      this.props.proposal.onApplied?.();
       this.props.onApplied({text: result.messages.at(-1), undo: undoCommand(result)});
     });
   }
@@ -39,7 +40,7 @@ export class Confirmation extends Component {
     this.setState({busy: false});
   }
 
-  render({proposal, connected, node, onCancel}, {preview, printed, error, busy}) {
+  render({proposal, connected, onCancel}, {preview, printed, error, busy}) {
     const command = h('p', {}, h('code', {}, 'rulemaker ', proposal.words?.map(withoutSecret).join(' ')
       ?? withoutSecret(proposal.line.replace(/^rulemaker\s+/, ''))));
     if (printed || proposal.line && !preview && !error) {
@@ -51,6 +52,8 @@ export class Confirmation extends Component {
       command,
       !preview && !error && h('p', {class: 'facts'}, t('simulating')),
       error && h('p', {class: 'problem bad', role: 'alert'}, error),
+      warnings(proposal.warning && [proposal.warning]),
+      warnings(preview?.warnings),
       preview && h('ul', {class: 'steps'},
         fenced.map(node => h('li', {class: 'bad'}, t('isFenced', node))),
         effects.map(effect => h('li', {class: effect.change}, consequence(effect))),
@@ -58,9 +61,6 @@ export class Confirmation extends Component {
       preview && h('details', {},
         h('summary', {}, t('details')),
         h('pre', {}, [...preview.messages, ...preview.prediction.diff, ...actions, ...reasons].join('\n'))),
-      warnings(preview?.warnings),
-      effects?.some(({from, to}) => from.length === 0 && to.some(other => other !== node)) &&
-        preview.prediction.diff.some(line => /^\+\s*primitive /.test(line)) && h('small', {}, t('checkedOnly', node)),
       h('nav', {},
         h('button', {class: 'button main', disabled: !preview?.previewId || busy || !connected, onClick: () => this.apply()},
           t(busy && preview ? 'applying' : 'apply')),

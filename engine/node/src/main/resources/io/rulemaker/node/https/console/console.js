@@ -5,7 +5,7 @@ import {banner} from './banner.js';
 import {cluster, outageNotice} from './cluster.js';
 import {commandButton, proposeLine} from './commands.js';
 import {Dialog, dialogs, findResource} from './dialogs.js';
-import {discardDrafts} from './drafts.js';
+import {claimDrafts, discardDrafts} from './drafts.js';
 import {failures} from './failures.js';
 import {incidents, recentTimeline} from './incidents.js';
 import {parts, path} from './links.js';
@@ -43,6 +43,9 @@ let renderScheduled = false;
 /** Updates the state and schedules rendering. */
 function update(change) {
   Object.assign(state, change);
+  if (change.user?.name) {
+    claimDrafts(change.user.name);
+  }
   // A tab in the background is not rendered, but its title is visible.
   const marker = state.status?.problems[0].kind === 'ok' && state.connected ? '' : '● ';
   document.title = marker + (state.status?.cluster ?? 'Rulemaker');

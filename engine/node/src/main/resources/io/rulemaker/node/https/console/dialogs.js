@@ -50,7 +50,7 @@ export class Dialog extends Component {
       h('button', {class: 'close', 'aria-label': t('close'), onClick: () => this.element.close()}, '×'),
       proposal
         ? h(Confirmation, {
-          key: proposal, proposal, connected: state.connected, node: state.status.node,
+          key: proposal, proposal, connected: state.connected,
           onApplied: done => this.leave({done}), onCancel: () => update({proposal: null}),
         })
         : h(Live, {

@@ -29,17 +29,23 @@ export class Policies extends Component {
   }
 
   files() {
-    return [drafts().policies[0] ?? {name: 'site.drl', text: EXAMPLE}];
+    const {name, text} = this.draft();
+    return [{name, text}];
+  }
+
+  /** The draft in the editor. Its `base` is the text of the active policy from which it began. */
+  draft() {
+    return drafts().policies[0] ?? {name: 'site.drl', text: EXAMPLE};
   }
 
   edit(change) {
-    this.save([{...this.files()[0], ...change}, ...drafts().policies.slice(1)]);
+    this.save([{...this.draft(), ...change}, ...drafts().policies.slice(1)]);
   }
 
   /** Puts a policy, or the draft of that name, into the editor. Other drafts stay unless they are active. */
   open({name, text}, active) {
     const kept = drafts().policies.filter(draft => !active.some(each => each.name === draft.name && each.text === draft.text));
-    const opened = kept.find(draft => draft.name === name) ?? {name, text};
+    const opened = kept.find(draft => draft.name === name) ?? {name, text, base: text};
     this.save([opened, ...kept.filter(draft => draft !== opened)]);
   }
 
@@ -56,7 +62,9 @@ export class Policies extends Component {
 
   page(policies, error) {
     const {props: {state}, state: {difference}} = this;
-    const [{name, text}] = this.files();
+    const {name, text, base} = this.draft();
+    const warning = policies?.some(each => each.name === name && each.text !== text && each.text !== base) &&
+      t('draftOutdated', name);
     const others = drafts().policies.slice(1);
     return [
       error && h('p', {class: 'problem bad'}, error),
@@ -86,12 +94,13 @@ export class Policies extends Component {
         }),
         difference && h('pre', {class: difference.error ? 'problem bad' : ''},
           difference.pending ? t('simulating') : difference.error ?? comparisonText(difference)),
+        warnings(warning && [warning]),
         warnings(difference?.warnings),
         h('nav', {},
           h('button', {class: 'button main'}, t('tryIt')),
           canChange(state) && h('button', {
             class: 'button', type: 'button',
-            onClick: () => propose(['policy', 'load'], {policies: this.files()}),
+            onClick: () => propose(['policy', 'load'], {policies: this.files(), warning, onApplied: () => this.edit({base: text})}),
           }, t('load')))),
     ];
   }

@@ -1,5 +1,6 @@
-package io.rulemaker.admin.agent;
+package io.rulemaker.admin.change;
 
+import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
