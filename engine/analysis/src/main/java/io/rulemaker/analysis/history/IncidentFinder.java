@@ -176,10 +176,22 @@ public final class IncidentFinder {
         .filter(outages::containsKey)
         .filter(
             each ->
-                each.durationMs() > QUIET_MS
+                each.endMs() - downFromMs(outages.get(each)) > QUIET_MS
                     || (each.ongoing() && blocked.contains(each.service())))
         .filter(each -> each.noticedMs() >= fromMs && each.noticedMs() <= toMs)
         .toList();
+  }
+
+  /** Returns when the downtime after a run begins: at its end, unless it ended unobserved. */
+  private static long downFromMs(RunPeriod run) {
+    return endedUnobserved(run) ? run.unobserved().get(0).toMs() : run.toMs();
+  }
+
+  /** Returns whether this member missed the end of a run, and found the service down later. */
+  private static boolean endedUnobserved(RunPeriod run) {
+    return !run.unobserved().isEmpty()
+        && run.unobserved().get(0).fromMs() <= run.toMs()
+        && run.unobserved().get(0).toMs() <= run.downMs();
   }
 
   /** Adds incidents for the long outages whose cause was not recorded. */
@@ -239,7 +251,10 @@ public final class IncidentFinder {
     List<Part> parts = new ArrayList<>();
     Interruption rest = whole;
     for (Unobserved gap : run.unobserved()) {
-      long fromMs = Math.max(gap.fromMs(), rest.noticedMs());
+      long fromMs =
+          parts.isEmpty() && endedUnobserved(run)
+              ? run.toMs()
+              : Math.max(gap.fromMs(), rest.noticedMs());
       if (fromMs >= Math.min(gap.toMs(), whole.endMs())) {
         continue;
       }

@@ -314,6 +314,20 @@ final class ServiceStates {
     }
   }
 
+  /**
+   * Ends the current runs because steps of the leader were missed. If a service is then found down,
+   * the time until then is not part of its outage.
+   */
+  void missedStepsSince(long sinceMs) {
+    for (Instance instance : activeOn(node -> true)) {
+      if (isRunning(instance)) {
+        unknown(instance, sinceMs, ONGOING);
+        Run run = lastRun(instance);
+        run.unobserved.add(new Unobserved(run.toMs, ONGOING));
+      }
+    }
+  }
+
   /** Records that the state of an unknown instance cannot be learned from the given time on. */
   void unobservable(Instance instance, long atMs) {
     Run run = lastRun(instance);

@@ -182,18 +182,23 @@ public final class TimelineBuilder {
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
     long gapMs = Math.min(atMs, completeMs());
+    boolean current = isAfterFirstStep(beginning);
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
       transitionAtLoss = 0;
       String leader = beginning.controller().node();
-      addEvent(atMs, Kind.NEWS, Code.LEADER_ELECTED, "", leader + " became the leader");
+      String text = leader + (current ? " is the leader" : " became the leader");
+      addEvent(atMs, Kind.NEWS, Code.LEADER_ELECTED, "", text);
     }
     transition = beginning.transitions();
+    if (current) {
+      // The leader managed the services during the gap, so it may have moved or recovered them.
+      states.missedStepsSince(gapMs);
+    }
     services.unobserved(gapMs, atMs, beginning.holders());
     configured(atMs, beginning.cib().child("configuration"));
     // A new leader's CIB has states only for absent members; the others join in its first step.
-    boolean current = isAfterFirstStep(beginning);
     for (NodeState state : NodeState.all(beginning.cib())) {
       if (state.isExecutor()) {
         services.addExecutor(state.name());

@@ -40,6 +40,63 @@ class RecordingGapTest extends TimelineScript {
     assertEquals("s1 was lost: no downtime", incidents().get(0).account());
   }
 
+  /** Restarts the member, which last saw web running on s1 at 10 s. */
+  private void restartWhileWebRuns() {
+    webRunsOn("s1");
+    builder.confirm(BEGIN_MS + 10_000);
+    restart(builder.checkpoint(BEGIN_MS));
+  }
+
+  @Test
+  void reportsNoIncidentIfMemberReturnsDuringMove() {
+    restartWhileWebRuns();
+    establishedLeader(60_000);
+    decision(60_000, "a running action ended");
+    operation(61_000, "start", "web", "s1", 0, 500);
+    advanceTo(98_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsNoIncidentIfMemberReturnsBeforeStopOfMove() {
+    restartWhileWebRuns();
+    establishedLeader(60_000, holder("s3"));
+    operation(60_500, "stop", "web", "s3", 0, 100);
+    restart(builder.build());
+    operation(61_000, "start", "web", "s1", 0, 200);
+    advanceTo(98_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void countsDowntimeFromReturnOfMemberIfLeaderIsEstablished() {
+    restartWhileWebRuns();
+    establishedLeader(60_000);
+    operation(90_000, "start", "web", "s1", 0, 500);
+
+    assertEquals(web("s1", Incident.FOUND_DOWN, 10_000, 60_000, 60_000), unknown());
+    assertEquals(web("", "s1", 60_000, 60_000, 90_000), outages());
+  }
+
+  @Test
+  void failureAfterReturnOfMemberDoesNotIncludeItsAbsence() {
+    restartWhileWebRuns();
+    establishedLeader(60_000, lostNode("s3"));
+    fence(61_000, "s3");
+    operation(62_000, "start", "web", "s1", 0, 500);
+
+    assertEquals(web("", "s1", 61_000, 61_000, 62_000), outages());
+  }
+
+  @Test
+  void reportsNoElectionOfEstablishedLeader() {
+    establishedLeader(60_000);
+
+    assertEquals("s2 is the leader", builder.build().events().get(0).text());
+  }
+
   /** A follower lags behind the leader, so it can miss the first start of a service. */
   @Test
   void serviceThatWasNeverSeenRunningIsUnknownWithoutQuorum() {

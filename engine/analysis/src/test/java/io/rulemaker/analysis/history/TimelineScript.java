@@ -229,12 +229,21 @@ abstract class TimelineScript {
   }
 
   void newLeader(long atMs, String cibAttributes, Holder... holders) {
+    beginSegment(atMs, cibAttributes, 0, holders);
+  }
+
+  /** Begins a recording segment of a leader that has already made decisions. */
+  void establishedLeader(long atMs, Holder... holders) {
+    beginSegment(atMs, "have-quorum='1'", 44, holders);
+  }
+
+  private void beginSegment(long atMs, String cibAttributes, int decisions, Holder... holders) {
     Element cib =
         parse("<cib " + cibAttributes + ">" + configuration("") + "<status/></cib>", "cib");
     Controller.Identity leader = new Controller.Identity("id", "s2", 2);
     builder.take(
         new Recording.SegmentBegun(
-            BEGIN_MS + atMs, leader, cib, 0, 0, Map.of(), List.of(), 0, List.of(holders)));
+            BEGIN_MS + atMs, leader, cib, decisions, 0, Map.of(), List.of(), 0, List.of(holders)));
   }
 
   void disableFencing() {
