@@ -22,6 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests confirmations and undo while another operator changes the cluster. */
 class TwoOperatorsTest {
@@ -152,6 +154,46 @@ class TwoOperatorsTest {
     assertEquals(AdminException.Kind.OUTDATED, conflict.kind());
     assertFalse(Cibs.properties(cluster.cib).containsKey("node-action-limit"));
     assertEquals("5", Cibs.properties(cluster.cib).get("migration-limit"));
+  }
+
+  private String define(String statement) {
+    return apply(ConfigurationChanges.define(List.of(statement.split(" ")))).undo().change();
+  }
+
+  private void assertUndoConflicts(String change, String element) {
+    String before = cluster.text();
+    AdminException conflict =
+        assertThrows(AdminException.class, () -> apply(ConfigurationChanges.undo(null, change)));
+
+    String message = conflict.getMessage();
+    assertEquals(AdminException.Kind.OUTDATED, conflict.kind(), message);
+    assertTrue(message.contains("a later change") && message.contains(element), message);
+    assertFalse(message.contains("--force"), message);
+    assertEquals(before, cluster.text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"location le1 e1 50: n1", "tag le1 e1", "order le1 Mandatory: ( web e1 )"})
+  void undoOfCreationConflictsWithLaterReference(String statement) {
+    apply(set("batch-limit", "1")); // The initial version is not stored.
+    String creation = define("primitive e1 ocf:heartbeat:Dummy");
+    String reference = define(statement);
+
+    assertUndoConflicts(creation, "id=\"le1\"");
+
+    apply(ConfigurationChanges.undo(null, reference));
+    apply(ConfigurationChanges.undo(null, creation));
+    assertEquals(1, Cibs.configuration(cluster.cib).descendants("primitive").size());
+  }
+
+  @Test
+  void undoOfDeletionConflictsWithLaterDeletionOfItsResource() {
+    apply(set("batch-limit", "1")); // The initial version is not stored.
+    String deletion = apply(ConfigurationChanges.delete(List.of("home"))).undo().change();
+    apply(ConfigurationChanges.delete(List.of("web")));
+
+    assertUndoConflicts(deletion, "<primitive id=\"web\">");
   }
 
   @Test

@@ -29,11 +29,14 @@ public final class ChangeReverter {
    * @param current the current configuration, which is modified in place
    * @param before the configuration before the change
    * @param after the configuration after the change
-   * @return the tag and ID of each element on which the change conflicts with a later one
+   * @return the tag and ID of each element on which the change conflicts with a later one,
+   *     including by a reference that would be left without a target
    */
   public static List<String> apply(Element current, Element before, Element after) {
     ChangeReverter reverter = new ChangeReverter();
+    Element unreverted = current.copy();
     reverter.revert(current, before, after);
+    reverter.conflicts.addAll(BrokenReferences.find(before, unreverted, current));
     return List.copyOf(reverter.conflicts);
   }
 

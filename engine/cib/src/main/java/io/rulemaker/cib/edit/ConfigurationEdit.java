@@ -18,7 +18,7 @@ public final class ConfigurationEdit {
 
   private static final String META = "meta_attributes";
   private static final String PARAMETERS = "instance_attributes";
-  private static final List<String> REFERENCES =
+  static final List<String> REFERENCES =
       List.of("rsc", "with-rsc", "first", "then", "template", "id-ref", "reference");
 
   private final Element configuration;
