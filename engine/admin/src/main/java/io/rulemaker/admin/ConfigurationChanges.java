@@ -51,7 +51,7 @@ public final class ConfigurationChanges {
           new CrmshLoader(edit.result(), false, InstalledAgents::providersOf).statement(statement);
           // Viewers can read the change description, so it must not contain parameter values.
           String id = statement.get(1);
-          return "Configured " + statement.get(0) + (id.matches("[\\w.:-]+") ? " " + id : "");
+          return "Configured " + statement.get(0) + (id.matches("(?U)[\\w.:·-]+") ? " " + id : "");
         });
   }
 

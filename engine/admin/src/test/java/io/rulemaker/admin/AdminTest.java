@@ -88,6 +88,16 @@ class AdminTest {
   }
 
   @Test
+  void changeDescriptionNamesNonAsciiId() {
+    List<String> statement = List.of("primitive", "größe.日本", "ocf:heartbeat:Dummy");
+
+    ChangeResult result = operator.apply(ConfigurationChanges.define(statement), FORCED);
+
+    assertEquals(List.of("Configured primitive größe.日本"), result.messages());
+    assertEquals("Configured primitive größe.日本", cluster.past.get(0).what());
+  }
+
+  @Test
   void restartDryRunDoesNotWaitForBusyCluster() {
     LiveConnection busy =
         command -> {
