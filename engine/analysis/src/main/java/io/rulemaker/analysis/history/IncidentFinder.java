@@ -182,6 +182,11 @@ public final class IncidentFinder {
         .toList();
   }
 
+  /** Returns whether a member saw no cause of an incident, but found a service down after a gap. */
+  public static boolean isInferred(Incident incident) {
+    return incident.summary().equals(UNOBSERVED);
+  }
+
   /** Returns when the downtime after a run begins: at its end, unless it ended unobserved. */
   private static long downFromMs(RunPeriod run) {
     return endedUnobserved(run) ? run.unobserved().get(0).toMs() : run.toMs();

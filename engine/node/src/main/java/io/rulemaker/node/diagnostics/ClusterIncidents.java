@@ -1,5 +1,6 @@
 package io.rulemaker.node.diagnostics;
 
+import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
@@ -112,8 +113,15 @@ public final class ClusterIncidents {
     }
     List<Incidents> others = replies.stream().flatMap(each -> incidentsIn(each).stream()).toList();
     Map<String, Incident> byId = new TreeMap<>(Comparator.reverseOrder());
-    own.incidents().forEach(each -> byId.put(each.id(), each));
-    List<Incident> foreign = others.stream().flatMap(each -> each.incidents().stream()).toList();
+    List<Incidents> all = Stream.concat(Stream.of(own), others.stream()).toList();
+    own.incidents().stream()
+        .filter(each -> !isRefuted(each, all))
+        .forEach(each -> byId.put(each.id(), each));
+    List<Incident> foreign =
+        others.stream()
+            .flatMap(each -> each.incidents().stream())
+            .filter(each -> !isRefuted(each, all))
+            .toList();
     for (Incident incident : foreign) {
       if (!hasGaps(incident)) {
         byId.merge(incident.id(), incident, (known, other) -> hasGaps(known) ? other : known);
@@ -138,6 +146,23 @@ public final class ClusterIncidents {
         byId.values().stream().sorted(Comparator.comparing(each -> !each.ongoing())).toList();
     long sinceMs = complete && !others.isEmpty() ? 0 : own.sinceMs();
     return new Reply.Analyzed(new Incidents(own.timeline(), ongoingFirst, sinceMs, warnings));
+  }
+
+  /**
+   * Returns whether a member has mistaken its own absence for an outage. A real one ends with a
+   * quorum, so a majority cannot lack a record of it.
+   */
+  private boolean isRefuted(Incident incident, List<Incidents> members) {
+    long middleMs = (incident.fromMs() + incident.toMs()) / 2;
+    long unaware =
+        members.stream()
+            .filter(member -> member.sinceMs() <= incident.fromMs())
+            .filter(
+                member ->
+                    member.incidents().stream()
+                        .noneMatch(each -> each.fromMs() <= middleMs && middleMs <= each.toMs()))
+            .count();
+    return IncidentFinder.isInferred(incident) && 2 * unaware > peers.memberCount();
   }
 
   private static boolean overlaps(Incident incident, Collection<Incident> others) {

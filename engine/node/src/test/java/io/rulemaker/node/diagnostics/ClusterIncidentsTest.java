@@ -95,6 +95,18 @@ class ClusterIncidentsTest implements ClusterIncidents.Peers {
   }
 
   @Test
+  void omitsOutageThatAnAbsentMemberInferredAndMajorityDidNotSee() {
+    String inferred = "this member was down or had no leader";
+    records.put("n1", List.of(incident(100, inferred, true), incident(200, inferred, true)));
+    records.put("n2", List.of(incident(201, inferred, true)));
+    records.put("n3", List.of());
+
+    assertEquals(
+        List.of(Incident.idAt(201_000), Incident.idAt(200_000)),
+        query(null).incidents().stream().map(Incident::id).toList());
+  }
+
+  @Test
   void prefersTheReportOfAMemberThatSawAllOfAnIncident() {
     records.put("n1", List.of(incident(0, "partial", false)));
     records.put("n3", List.of(incident(0, "whole", true)));
