@@ -15,6 +15,7 @@ import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.status.RecordedEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ class FactFieldsTest {
         - node-lost: n2
       """;
 
+  private static final PolicySource TIMED =
+      new PolicySource(
+          "timed.drl",
+          "rule r when then insertLogical( new TimedCondition( \"busy\", \"n1\" ) ); end");
+
   private static final List<ClusterSnapshot> INPUTS = new ArrayList<>();
 
   /** The fields that have not had a value yet, as {@code Type.field}. */
@@ -91,6 +97,10 @@ class FactFieldsTest {
         });
     Element rare =
         CibReader.parse(Files.readString(Path.of("src/test/resources/rare-facts.xml")), "rare");
+    RecordedEvent.sectionOf(rare.child("status"))
+        .add(
+            new RecordedEvent(RecordedEvent.Type.CONDITION, 1, "", "", "busy:n1", null, 0, null)
+                .toElement());
     INPUTS.add(new ClusterSnapshot(rare, 1_000));
     INPUTS.add(new ClusterSnapshot(rare.copy().set("have-quorum", "1"), 1_000));
     for (int seed = 1; seed <= CLUSTERS; seed++) {
@@ -128,7 +138,7 @@ class FactFieldsTest {
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Scheduler scheduler =
         new Scheduler(
-            PolicySet.of(List.of(new PolicySource("seen.drl", policy.toString())))
+            PolicySet.of(List.of(new PolicySource("seen.drl", policy.toString()), TIMED))
                 .withListener((fact, rule) -> seen.add(fact)));
     for (ClusterSnapshot input : INPUTS) {
       scheduler.schedule(input).cluster().userConclusions.each((fact, rule) -> seen.add(fact));

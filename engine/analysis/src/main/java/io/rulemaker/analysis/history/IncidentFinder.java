@@ -176,7 +176,7 @@ public final class IncidentFinder {
         .filter(outages::containsKey)
         .filter(
             each ->
-                each.endMs() - downFromMs(outages.get(each)) > QUIET_MS
+                each.durationMs() > QUIET_MS
                     || (each.ongoing() && blocked.contains(each.service())))
         .filter(each -> each.noticedMs() >= fromMs && each.noticedMs() <= toMs)
         .toList();
@@ -185,11 +185,6 @@ public final class IncidentFinder {
   /** Returns whether a member saw no cause of an incident, but found a service down after a gap. */
   public static boolean isInferred(Incident incident) {
     return incident.summary().equals(UNOBSERVED);
-  }
-
-  /** Returns when the downtime after a run begins: at its end, unless it ended unobserved. */
-  private static long downFromMs(RunPeriod run) {
-    return endedUnobserved(run) ? run.unobserved().get(0).toMs() : run.toMs();
   }
 
   /** Returns whether this member missed the end of a run, and found the service down later. */

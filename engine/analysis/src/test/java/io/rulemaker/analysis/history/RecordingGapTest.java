@@ -48,18 +48,18 @@ class RecordingGapTest extends TimelineScript {
   }
 
   @Test
-  void reportsNoIncidentIfMemberReturnsDuringMove() {
+  void absenceIsNoDowntimeIfMemberReturnsDuringMove() {
     restartWhileWebRuns();
     establishedLeader(60_000);
     decision(60_000, "a running action ended");
     operation(61_000, "start", "web", "s1", 0, 500);
     advanceTo(98_000);
 
-    assertEquals(List.of(), incidents());
+    assertEquals(web("", "s1", 60_000, 60_000, 61_000), outages());
   }
 
   @Test
-  void reportsNoIncidentIfMemberReturnsBeforeStopOfMove() {
+  void absenceIsNoDowntimeIfMemberReturnsBeforeStopOfMove() {
     restartWhileWebRuns();
     establishedLeader(60_000, holder("s3"));
     operation(60_500, "stop", "web", "s3", 0, 100);
@@ -67,7 +67,7 @@ class RecordingGapTest extends TimelineScript {
     operation(61_000, "start", "web", "s1", 0, 200);
     advanceTo(98_000);
 
-    assertEquals(List.of(), incidents());
+    assertEquals(web("", "s1", 60_500, 60_500, 61_000), outages());
   }
 
   @Test
