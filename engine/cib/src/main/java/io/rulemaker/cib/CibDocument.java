@@ -29,6 +29,12 @@ public final class CibDocument {
    */
   private static final String HISTORY = "lrm";
 
+  /** Whether a section has another one below it, which only an invalid CIB does. */
+  private static final Derived<Boolean> NESTS_SECTION =
+      Derived.ofChildren(
+          new Derived<>(entry -> !entry.findAll(each -> SECTIONS.contains(each.name())).isEmpty()),
+          found -> found.anyMatch(any -> any));
+
   private final Element cib;
   private Map<String, Element> sections;
   private Map<String, Element> templates;
@@ -70,7 +76,7 @@ public final class CibDocument {
           sections.put(child.name(), child);
         }
       }
-      if (!child.is(HISTORY)) {
+      if (!child.is(HISTORY) && (!element.is("configuration") || NESTS_SECTION.of(child))) {
         findSections(child, ambiguous);
       }
     }

@@ -13,18 +13,27 @@ import java.util.function.Predicate;
  * content is not stored, since the CIB has none.
  *
  * <p>An element belongs to at most one document. A change increments its {@link #revision()} and
- * that of every ancestor.
+ * that of every ancestor. A {@link #copy} shares the {@link Content} of the original, and creates
+ * its children only when they are used. Several threads may read a document that none modifies.
  */
 public final class Element {
-  private static final String COMMENT = "#comment";
+  static final String COMMENT = "#comment";
   private static final String[] NONE = {};
+
+  /** Stands for the children of {@link #content}, until they are needed. */
+  private static final List<Element> UNEXPANDED = new ArrayList<>(0);
 
   private final String name;
 
-  /** Alternating names and values, padded with nulls. */
+  /** Alternating names and values. The array is shared with copies, so it is never modified. */
   private String[] attributes = NONE;
 
-  private List<Element> children = List.of();
+  /** Null if there are none. */
+  private volatile List<Element> children;
+
+  /** Null if this element has changed since the content was last needed. */
+  private Content content;
+
   private Element parent;
   private int revision;
 
@@ -36,6 +45,14 @@ public final class Element {
   Element(String name, String[] attributes) {
     this.name = name;
     this.attributes = attributes;
+  }
+
+  Element(Content content) {
+    this(content.name, content.attributes);
+    this.content = content;
+    if (content.children.length > 0) {
+      children = UNEXPANDED;
+    }
   }
 
   /** Creates a comment. Only {@link CibReader#readWithComments} returns documents with comments. */
@@ -71,9 +88,64 @@ public final class Element {
   }
 
   private void changed() {
+    expanded(); // The children are still in the content that is discarded.
     for (Element ancestor = this; ancestor != null; ancestor = ancestor.parent) {
       ancestor.revision++;
+      ancestor.content = null;
     }
+  }
+
+  /** Returns the current content. Only the parts that have changed since the last call are read. */
+  Content content() {
+    Content known = content;
+    if (known != null) {
+      return known;
+    }
+    List<Element> all = children();
+    Content[] parts = all.isEmpty() ? Content.NO_CHILDREN : new Content[all.size()];
+    boolean reportsChanges = true;
+    for (int i = 0; i < parts.length; i++) {
+      Element child = all.get(i);
+      parts[i] = child.content();
+      // A child that was also added to another element reports its changes only to that one.
+      reportsChanges &= child.parent == this && child.content != null;
+    }
+    known = new Content(name, attributes, parts);
+    if (reportsChanges) {
+      content = known;
+    }
+    return known;
+  }
+
+  /** Returns the modifiable list of children; null if there is none. */
+  @SuppressWarnings("ReferenceEquality")
+  private List<Element> expanded() {
+    List<Element> known = children;
+    if (known != UNEXPANDED) {
+      return known;
+    }
+    synchronized (this) {
+      if (children == UNEXPANDED) {
+        List<Element> created = new ArrayList<>(content.children.length);
+        for (Content part : content.children) {
+          Element child = new Element(part);
+          child.parent = this;
+          created.add(child);
+        }
+        children = created;
+      }
+      return children;
+    }
+  }
+
+  /** Returns the number of elements in this subtree, including its root. */
+  public int size() {
+    return content().size;
+  }
+
+  /** Returns a hash that is the same for equal content, in every process. */
+  public int contentHash() {
+    return content().hashCode();
   }
 
   /** Returns the value of an attribute, or null if it is absent. */
@@ -84,7 +156,7 @@ public final class Element {
 
   /** Returns the array index of an attribute's name, or -1 if it is absent. */
   private int indexOf(String attribute) {
-    for (int i = 0; i < attributes.length && attributes[i] != null; i += 2) {
+    for (int i = 0; i < attributes.length; i += 2) {
       if (attributes[i].equals(attribute)) {
         return i;
       }
@@ -116,19 +188,16 @@ public final class Element {
       return this;
     }
     int at = indexOf(attribute);
-    if (at >= 0) {
-      if (!value.equals(attributes[at + 1])) {
-        attributes[at + 1] = value;
-        changed();
-      }
+    if (at < 0) {
+      at = attributes.length;
+    } else if (value.equals(attributes[at + 1])) {
       return this;
     }
-    int end = 2 * attributeCount();
-    if (end == attributes.length) {
-      attributes = Arrays.copyOf(attributes, Math.max(8, attributes.length * 2));
-    }
-    attributes[end] = attribute;
-    attributes[end + 1] = value;
+    String[] updated = new String[Math.max(attributes.length, at + 2)];
+    System.arraycopy(attributes, 0, updated, 0, attributes.length);
+    updated[at] = attribute;
+    updated[at + 1] = value;
+    attributes = updated;
     changed();
     return this;
   }
@@ -136,20 +205,20 @@ public final class Element {
   private void remove(String attribute) {
     int at = indexOf(attribute);
     if (at >= 0) {
-      int end = 2 * attributeCount();
-      System.arraycopy(attributes, at + 2, attributes, at, end - at - 2);
-      attributes[end - 2] = null;
-      attributes[end - 1] = null;
+      String[] updated = Arrays.copyOf(attributes, attributes.length - 2);
+      System.arraycopy(attributes, at + 2, updated, at, updated.length - at);
+      attributes = updated;
       changed();
     }
   }
 
+  void takeAttributesOf(Element other) {
+    attributes = other.attributes;
+    changed();
+  }
+
   public int attributeCount() {
-    int end = attributes.length;
-    while (end > 0 && attributes[end - 1] == null) {
-      end -= 2;
-    }
-    return end / 2;
+    return attributes.length / 2;
   }
 
   /** Returns the name of the attribute at a zero-based index, in document order. */
@@ -171,13 +240,14 @@ public final class Element {
 
   /** Returns all children in document order. The caller must not modify the list. */
   public List<Element> children() {
-    return children;
+    List<Element> all = expanded();
+    return all == null ? List.of() : all;
   }
 
   /** Returns the children with the given tag, in document order. */
   public List<Element> children(String tag) {
     List<Element> found = new ArrayList<>();
-    for (Element child : children) {
+    for (Element child : children()) {
       if (child.name.equals(tag)) {
         found.add(child);
       }
@@ -187,7 +257,7 @@ public final class Element {
 
   /** Returns the first child with the given tag, or null if there is none. */
   public Element child(String tag) {
-    for (Element child : children) {
+    for (Element child : children()) {
       if (child.name.equals(tag)) {
         return child;
       }
@@ -197,7 +267,7 @@ public final class Element {
 
   /** Returns the first child with the given tag and attribute value, or null if there is none. */
   public Element child(String tag, String attribute, String value) {
-    for (Element child : children) {
+    for (Element child : children()) {
       if (child.is(tag) && value != null && value.equals(child.get(attribute))) {
         return child;
       }
@@ -258,7 +328,7 @@ public final class Element {
 
   /** Appends a child and returns it. */
   public Element add(Element child) {
-    return insert(children.size(), child);
+    return insert(children().size(), child);
   }
 
   /** Appends a new child with the given tag and ID, and returns it. */
@@ -282,27 +352,41 @@ public final class Element {
 
   /** Inserts a child at a position and returns it. */
   public Element insert(int index, Element child) {
-    if (children.isEmpty()) {
-      children = new ArrayList<>(4);
-    }
-    children.add(index, child);
-    child.parent = this;
+    modifiableChildren().add(index, child);
+    adopt(child);
     changed();
     return child;
   }
 
-  /** Replaces all attributes and children, and takes ownership of the arguments. */
-  void replaceContent(String[] newAttributes, List<Element> newChildren) {
-    attributes = newAttributes;
-    children = newChildren.isEmpty() ? List.of() : newChildren;
-    children.forEach(child -> child.parent = this);
-    trimChildren();
+  private List<Element> modifiableChildren() {
+    if (expanded() == null) {
+      children = new ArrayList<>(4);
+    }
+    return children;
+  }
+
+  private void adopt(Element child) {
+    if (child.parent != this) {
+      // The former parent may still list the child, but will no longer learn of its changes.
+      for (Element former = child.parent; former != null; former = former.parent) {
+        former.content = null;
+      }
+      child.parent = this;
+    }
+  }
+
+  /** Replaces the children from one index up to another, and takes ownership of the new ones. */
+  void replaceChildren(int from, int end, List<Element> replacements) {
+    List<Element> all = modifiableChildren();
+    all.subList(from, end).clear();
+    all.addAll(from, replacements);
+    replacements.forEach(this::adopt);
     changed();
   }
 
   /** Removes the children that match a predicate. */
   public void removeChildren(Predicate<Element> condition) {
-    if (!children.isEmpty() && children.removeIf(condition)) {
+    if (expanded() != null && children.removeIf(condition)) {
       changed();
     }
   }
@@ -335,15 +419,16 @@ public final class Element {
     if (condition.test(this)) {
       found.add(this);
     }
-    for (int i = 0; i < children.size(); i++) {
-      children.get(i).collect(condition, found);
+    List<Element> all = children();
+    for (int i = 0; i < all.size(); i++) {
+      all.get(i).collect(condition, found);
     }
   }
 
   /** Visits this element and all its descendants, in pre-order. */
   public void walk(Consumer<Element> visitor) {
     visitor.accept(this);
-    for (Element child : List.copyOf(children)) {
+    for (Element child : List.copyOf(children())) {
       child.walk(visitor);
     }
   }
@@ -355,34 +440,30 @@ public final class Element {
 
   /** Returns a deep copy that has no parent. */
   public Element copy() {
-    Element copy = copyWithoutChildren();
-    for (Element child : children) {
-      copy.add(child.copy());
-    }
-    return copy;
+    return new Element(content());
   }
 
   /** Returns a copy that has no children and no parent. */
   public Element copyWithoutChildren() {
-    return new Element(name, copyOfAttributes());
-  }
-
-  /** Returns a new array of alternating names and values. */
-  String[] copyOfAttributes() {
-    return Arrays.copyOf(attributes, 2 * attributeCount());
+    return new Element(name, attributes);
   }
 
   /** Returns whether another element has the same content in the same order. */
   public boolean contentEquals(Element other) {
-    int count = attributeCount();
+    Content known = content;
+    Content otherKnown = other.content;
+    if (known != null && otherKnown != null) {
+      return known.equals(otherKnown);
+    }
+    List<Element> ours = children();
+    List<Element> theirs = other.children();
     if (!name.equals(other.name)
-        || count != other.attributeCount()
-        || children.size() != other.children.size()
-        || !Arrays.equals(attributes, 0, 2 * count, other.attributes, 0, 2 * count)) {
+        || ours.size() != theirs.size()
+        || !Arrays.equals(attributes, other.attributes)) {
       return false;
     }
-    for (int i = 0; i < children.size(); i++) {
-      if (!children.get(i).contentEquals(other.children.get(i))) {
+    for (int i = 0; i < ours.size(); i++) {
+      if (!ours.get(i).contentEquals(theirs.get(i))) {
         return false;
       }
     }

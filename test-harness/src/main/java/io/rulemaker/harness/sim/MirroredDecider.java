@@ -1,9 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.ElementDecoder;
-import io.rulemaker.cib.ElementEncoder;
+import io.rulemaker.cib.WorkingCopy;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Planner;
 import io.rulemaker.rules.PolicySet;
@@ -17,8 +16,7 @@ import io.rulemaker.simulator.InvariantViolation;
  * whose changes the copy would miss.
  */
 final class MirroredDecider implements Controller.Decider {
-  private final ElementEncoder encoder = new ElementEncoder();
-  private final ElementDecoder decoder = new ElementDecoder();
+  private final WorkingCopy mirror = new WorkingCopy();
   private final Planner planner;
 
   MirroredDecider(PolicySet policies) {
@@ -27,14 +25,10 @@ final class MirroredDecider implements Controller.Decider {
 
   @Override
   public Decision decide(ClusterSnapshot snapshot) {
-    try {
-      Element copy = decoder.decode(encoder.encode(snapshot.cib()));
-      if (!copy.contentEquals(snapshot.cib())) {
-        throw new InvariantViolation("the worker's copy of the CIB differs from the leader's CIB");
-      }
-      return planner.decide(new ClusterSnapshot(copy, snapshot.now()));
-    } catch (CibException e) {
-      throw new IllegalStateException(e);
+    Element copy = mirror.resetTo(snapshot.cib());
+    if (!CibWriter.write(copy).equals(CibWriter.write(snapshot.cib()))) {
+      throw new InvariantViolation("the worker's copy of the CIB differs from the leader's CIB");
     }
+    return planner.decide(new ClusterSnapshot(copy, snapshot.now()));
   }
 }

@@ -60,8 +60,12 @@ public final class Explainer {
 
   /** Runs the scheduler on a CIB of the latest schema, and records the reasons for its decision. */
   public static Explainer of(Element cib, PolicySet policies, long nowSeconds) {
-    var planned =
-        new Planner(policies).decide(new ClusterSnapshot(cib, nowSeconds), PlacementReasons::new);
+    return of(new Planner(policies), new ClusterSnapshot(cib, nowSeconds));
+  }
+
+  /** Makes a decision with a planner, and records its reasons. */
+  public static Explainer of(Planner planner, ClusterSnapshot snapshot) {
+    var planned = planner.decide(snapshot, PlacementReasons::new);
     return new Explainer(planned.decision(), planned.recorder());
   }
 

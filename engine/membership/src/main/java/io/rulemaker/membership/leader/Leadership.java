@@ -272,7 +272,7 @@ public record Leadership(
     Voters.copy(committed, root);
     root.set(NodeRecords.ATTRIBUTE, committed.get(NodeRecords.ATTRIBUTE));
     root.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
-    Element configuration = context.control().sharedConfiguration();
+    Element configuration = context.control().cib().child("configuration").copy();
     return () -> {
       Element cib = root.copy();
       cib.add(configuration.copy());

@@ -1,8 +1,6 @@
 package io.rulemaker.node.decision;
 
-import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cib.ElementEncoder;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.TaskTimer;
@@ -51,10 +49,8 @@ public final class DecisionRunner implements AutoCloseable {
   private volatile List<PolicySource> expected = List.of();
 
   private volatile String obstacle;
-
-  // These fields need no lock, because decisions are computed one at a time.
-  private ElementEncoder encoder;
-  private long encodedFor;
+  private volatile int lastActionCount;
+  private Consumer<Optional<String>> obstacleListener = any -> {};
 
   /**
    * Creates a runner that passes each decision, or the reason why it failed, to a consumer. It also
@@ -109,17 +105,28 @@ public final class DecisionRunner implements AutoCloseable {
       if (problem != null) {
         LOG.error(
             "This node cannot compute decisions; retrying in {} ms: {}", RETRY_DELAY_MS, problem);
-        obstacle = problem;
+        setObstacle(problem);
         results.accept(new MemberInput.DeciderUnavailable(problem));
         restartAfter(RETRY_DELAY_MS);
         return;
       }
     }
-    obstacle = null;
+    setObstacle(null);
     restartPending.set(false);
     if (!worker.isRunning()) {
       requestRestart(); // The new process has already exited.
     }
+  }
+
+  private synchronized void setObstacle(String problem) {
+    obstacle = problem;
+    obstacleListener.accept(obstacle());
+  }
+
+  /** Passes the {@link #obstacle} to a listener, now and whenever it may have changed. */
+  synchronized void reportObstacleTo(Consumer<Optional<String>> listener) {
+    obstacleListener = listener;
+    listener.accept(obstacle());
   }
 
   /** Returns why the process cannot be replaced; empty while this node can compute decisions. */
@@ -128,24 +135,33 @@ public final class DecisionRunner implements AutoCloseable {
   }
 
   /** Returns the worker, for analyses that are too short to delay a decision noticeably. */
-  Analyzer worker() {
+  Worker worker() {
     return worker;
+  }
+
+  /** Returns the number of lines in the summary of the last delivered decision. */
+  int lastActionCount() {
+    return lastActionCount;
   }
 
   /** Starts computing a decision. The result of any earlier request is discarded. */
   public void begin(MemberOutput.Decide request) {
     newest = request;
-    thread.execute(() -> compute(request));
+    ClusterSnapshot input =
+        new ClusterSnapshot(request.snapshot().cib().copy(), request.snapshot().now());
+    thread.execute(() -> compute(request, input));
   }
 
-  private void compute(MemberOutput.Decide request) {
+  private void compute(MemberOutput.Decide request, ClusterSnapshot input) {
     if (request != newest) {
       return;
     }
-    Outcome outcome = decide(request.snapshot(), request.policies());
+    Outcome outcome = decide(input, request.policies());
     if (request != newest) {
-      encoder = null; // The member may have modified the CIB while it was being encoded.
-    } else if (outcome.plan() != null) {
+      return;
+    }
+    if (outcome.plan() != null) {
+      lastActionCount = outcome.plan().summary().size();
       results.accept(new MemberInput.Decided(request.requestId(), outcome.plan()));
     } else {
       results.accept(
@@ -159,23 +175,14 @@ public final class DecisionRunner implements AutoCloseable {
 
   private Outcome decide(ClusterSnapshot snapshot, List<PolicySource> policies) {
     try {
-      return worker.runStateful(process -> task(process, snapshot, policies));
+      long cancelAfterMs = (long) (CANCEL_AFTER * timeoutMs);
+      // The saved input has the date too, so its explanation finds the same CIB in the worker.
+      return worker.runOn(
+          snapshot.cib().copy().set("execution-date", Long.toString(snapshot.now())),
+          changes -> new DecisionTask(changes, snapshot.now(), policies, cancelAfterMs));
     } catch (AdminException e) {
-      encoder = null; // It is unknown whether the process has applied the changes.
       return new Outcome(null, e.getMessage(), null, false);
     }
-  }
-
-  private DecisionTask task(long process, ClusterSnapshot snapshot, List<PolicySource> policies) {
-    if (encoder == null || process != encodedFor) {
-      encoder = new ElementEncoder();
-      encodedFor = process;
-    }
-    return new DecisionTask(
-        encoder.encode(snapshot.cib()),
-        snapshot.now(),
-        policies,
-        (long) (CANCEL_AFTER * timeoutMs));
   }
 
   @Override

@@ -3,12 +3,13 @@ package io.rulemaker.node.decision;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.agents.process.Deadline;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.guard.OscillationDetector;
-import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.ElementDecoder;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Planner;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.worker.CibUpdate;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
@@ -18,6 +19,7 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Computes one decision in the worker process, which keeps the CIB and the scheduler's caches from
@@ -27,7 +29,7 @@ import java.util.List;
  * @param now the time of the decision, in epoch seconds
  * @param cancelAfterMs when to stop the custom rules, so that the failure names the running rule
  */
-record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long cancelAfterMs)
+record DecisionTask(CibUpdate changes, long now, List<PolicySource> policies, long cancelAfterMs)
     implements Analysis<DecisionTask.Outcome> {
 
   /**
@@ -47,9 +49,16 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
           null, e.problems().get(0), e.fileAmong(policies), e.isCompilerUnavailable());
     } catch (PolicyFailure e) {
       return new Outcome(null, e.getMessage(), e.file(), false);
-    } catch (CibException e) {
-      throw new IllegalStateException(e);
     }
+  }
+
+  /** Returns the reasons of this process's last decision once, if it had exactly this input. */
+  static Optional<Explainer> takeExplainer(Element cib) {
+    ProcessState state = ProcessState.INSTANCE;
+    Optional<Explainer> last = Optional.ofNullable(state.explainable);
+    state.explainable = null;
+    return last.filter(
+        it -> it.decision().cluster().cib == cib && cib.revision() == state.explainableRevision);
   }
 
   /** The state that a worker process keeps between decisions. */
@@ -57,33 +66,45 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
     static final ProcessState INSTANCE = new ProcessState();
 
     /** The cluster size (nodes times resources) at which {@link #adaptHeap} lets the heap grow. */
-    private static final long LARGE_CLUSTER = 5_000;
+    private static final long LARGE_CLUSTER = 900;
 
-    private final ElementDecoder cib = new ElementDecoder();
     private final NodeTimers timers = new NodeTimers(1, "timer");
     private List<PolicySource> sources;
     private Planner planner;
     private OscillationDetector detector;
     private Deadline deadline;
     private boolean roomyHeap;
+    private Explainer explainable;
+    private int explainableRevision;
 
-    TransitionPlan decide(DecisionTask task) throws CibException, PolicyException {
-      ClusterSnapshot snapshot = new ClusterSnapshot(cib.decode(task.changes), task.now);
+    TransitionPlan decide(DecisionTask task) throws PolicyException {
+      explainable = null;
+      ClusterSnapshot snapshot = new ClusterSnapshot(task.changes.apply(), task.now);
       if (!task.policies.equals(sources)) {
         open(task.policies);
       }
       sources = null; // A planner is not reused after a failure.
       deadline = new Deadline(timers, task.cancelAfterMs, () -> {});
       try {
-        Decision decision = planner.decide(snapshot);
+        Explainer explainer =
+            recordsReasons(task, snapshot) ? Explainer.of(planner, snapshot) : null;
+        Decision decision = explainer == null ? planner.decide(snapshot) : explainer.decision();
         detector.check(snapshot, decision);
         TransitionPlan plan = TransitionPlan.of(decision);
         adaptHeap(decision.cluster());
         sources = task.policies;
+        explainable = explainer;
+        explainableRevision = snapshot.cib().revision();
         return plan;
       } finally {
         deadline.close();
       }
+    }
+
+    /** Recording the reasons costs much less than deciding again, unless the cluster is large. */
+    private static boolean recordsReasons(DecisionTask task, ClusterSnapshot snapshot) {
+      return task.policies.isEmpty()
+          && CauseRunner.sizeOf(snapshot.cib()) <= CauseRunner.MAX_CLUSTER_SIZE;
     }
 
     /**

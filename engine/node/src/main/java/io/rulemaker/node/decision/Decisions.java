@@ -27,7 +27,6 @@ import java.util.function.Supplier;
  */
 public final class Decisions implements AutoCloseable {
   private static final long PRELOAD_INTERVAL_MS = 5_000;
-  private static final long REPORT_INTERVAL_MS = 1_000;
   private static final long MIN_REQUEST_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
   private static final long BACKGROUND_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
@@ -102,7 +101,7 @@ public final class Decisions implements AutoCloseable {
 
   /** Keeps an attribute set to the reason why this node cannot compute decisions. */
   public void reportObstacle(NodeTimers timers, AttributePublisher publisher) {
-    timers.every(REPORT_INTERVAL_MS, () -> publisher.set(runner.obstacle().orElse(null)));
+    runner.reportObstacleTo(obstacle -> publisher.set(obstacle.orElse(null)));
     publisher.start(timers);
   }
 
@@ -128,7 +127,7 @@ public final class Decisions implements AutoCloseable {
     } else if (output instanceof MemberOutput.SaveInput input) {
       inputs.save(input);
       survival.onDecided(input);
-      causes.onDecided(input.decision(), input.cib(), decidedWith);
+      causes.onDecided(input.decision(), input.cib(), decidedWith, runner.lastActionCount());
     } else {
       return false;
     }
@@ -165,14 +164,15 @@ public final class Decisions implements AutoCloseable {
   }
 
   /**
-   * Selects the worker that explains a decision. A small cluster takes milliseconds, which does not
-   * justify another process. Outgoing events must not wait for a background analysis.
+   * Selects the worker that explains a decision. A small cluster takes milliseconds, and a few
+   * actions take about as long as the decision, which does not justify another process. Outgoing
+   * events must not wait for a background analysis.
    */
-  private Analyzer explainer(int clusterSize) {
-    if (clusterSize <= SMALL_CLUSTER) {
+  private Analyzer explainer(int clusterSize, boolean simple) {
+    if (clusterSize <= SMALL_CLUSTER || simple) {
       return runner.worker();
     }
-    return current.integrations().isEmpty() ? background : requests;
+    return current.integrations().isEmpty() ? background : requests.requests();
   }
 
   @Override

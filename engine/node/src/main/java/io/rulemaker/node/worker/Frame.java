@@ -128,7 +128,7 @@ final class Frame {
     @Override
     public void serialize(Element element, JsonGenerator out, SerializerProvider provider)
         throws IOException {
-      out.writeBinary(new ElementEncoder().encode(element));
+      out.writeBinary(ElementEncoder.encode(element));
     }
   }
 
@@ -136,7 +136,7 @@ final class Frame {
     @Override
     public Element deserialize(JsonParser in, DeserializationContext context) throws IOException {
       try {
-        return new ElementDecoder().decode(in.getBinaryValue());
+        return ElementDecoder.decode(in.getBinaryValue());
       } catch (CibException e) {
         throw new JsonMappingException(in, e.getMessage(), e);
       }

@@ -6,6 +6,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.survive.Progress;
+import io.rulemaker.cib.Element;
 import io.rulemaker.common.thread.FixedPool;
 import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.controller.port.TaskTimer;
@@ -15,7 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   private volatile boolean closed;
 
   // These fields are accessed only by the worker thread.
-  private long processes;
+  private Element sentCib;
   private long analyses;
   private long readyNanos = System.nanoTime();
 
@@ -60,21 +62,26 @@ public final class Worker implements Analyzer, AutoCloseable {
 
   @Override
   public <R> R run(Analysis<R> analysis) {
-    return runStateful(process -> analysis);
+    return runReporting(analysis, Progress.NONE);
   }
 
   @Override
   public <R> R runReporting(Analysis<R> analysis, Progress progress) {
-    return await(enqueue(process -> analysis, progress));
+    return await(enqueue(() -> analysis, progress));
   }
 
   /**
-   * Runs an analysis that depends on state that earlier analyses left in the process.
-   *
-   * @param analysis creates the analysis, given a number that identifies the process
+   * Runs an analysis of a CIB, which must not change afterwards. The process keeps the CIB, so the
+   * next analysis sends only what differs.
    */
-  public <R> R runStateful(LongFunction<Analysis<R>> analysis) {
-    return await(enqueue(analysis, Progress.NONE));
+  public <R> R runOn(Element cib, Function<CibUpdate, Analysis<R>> analysis) {
+    Supplier<Analysis<R>> withChanges =
+        () -> {
+          CibUpdate update = CibUpdate.between(sentCib, cib);
+          sentCib = cib;
+          return analysis.apply(update);
+        };
+    return await(enqueue(withChanges, Progress.NONE));
   }
 
   private static <R> R await(CompletableFuture<R> result) {
@@ -92,10 +99,10 @@ public final class Worker implements Analyzer, AutoCloseable {
 
   /** Queues an analysis. The future's callbacks must not block. */
   public <R> CompletableFuture<R> submit(Analysis<R> analysis) {
-    return enqueue(process -> analysis, Progress.NONE);
+    return enqueue(() -> analysis, Progress.NONE);
   }
 
-  private <R> CompletableFuture<R> enqueue(LongFunction<Analysis<R>> analysis, Progress progress) {
+  private <R> CompletableFuture<R> enqueue(Supplier<Analysis<R>> analysis, Progress progress) {
     long queuedNanos = System.nanoTime();
     CompletableFuture<R> result = new CompletableFuture<>();
     Runnable task =
@@ -114,7 +121,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     return result;
   }
 
-  private <R> R execute(LongFunction<Analysis<R>> analysis, Progress progress, long queuedNanos) {
+  private <R> R execute(Supplier<Analysis<R>> analysis, Progress progress, long queuedNanos) {
     // Time spent waiting for a process to start does not count toward the queue timeout.
     long waitedNanos = Math.min(System.nanoTime() - queuedNanos, System.nanoTime() - readyNanos);
     if ((kind == WorkerKind.REQUESTS || kind == WorkerKind.FAILURES)
@@ -123,7 +130,10 @@ public final class Worker implements Analyzer, AutoCloseable {
     }
     WorkerProcess running = isRunning() ? process : start();
     try {
-      return running.run(analysis.apply(processes), progress);
+      return running.run(analysis.get(), progress);
+    } catch (RuntimeException | Error e) {
+      sentCib = null; // It is unknown whether the process has applied the changes.
+      throw e;
     } finally {
       long number = ++analyses;
       if (kind != WorkerKind.DECISIONS && !closed) {
@@ -141,7 +151,7 @@ public final class Worker implements Analyzer, AutoCloseable {
       throw cannotStart(e);
     }
     process = started;
-    processes++;
+    sentCib = null;
     requireOpen();
     started.onExit(
         () -> {
@@ -176,6 +186,7 @@ public final class Worker implements Analyzer, AutoCloseable {
           () -> {
             if (analyses == analysis) {
               process.kill();
+              sentCib = null;
             }
           });
     }

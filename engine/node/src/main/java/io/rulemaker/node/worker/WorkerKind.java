@@ -48,10 +48,11 @@ public enum WorkerKind {
             .wrapper("setsid", "sh", "-c", WRAPPER.formatted(Math.max(0, niceness), policy))
             .startTimeoutMs(startTimeoutMs())
             .niceness(niceness - DECISIONS.niceness);
-    // Keep the long-running worker's heap small, and limit JIT compilation in the short-lived ones.
+    // The optimizing JIT compiler would use more CPU time than a worker's analyses.
+    jvm.options("-XX:TieredStopAtLevel=1", "-XX:AsyncDeflationInterval=60000");
     return this == DECISIONS
         ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
-        : jvm.options("-Xms32m", "-XX:TieredStopAtLevel=1");
+        : jvm.options("-Xms32m");
   }
 
   /** Returns the time limit for starting a process, which is longer at a low CPU priority. */

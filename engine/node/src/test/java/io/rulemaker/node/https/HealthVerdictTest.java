@@ -113,8 +113,9 @@ class HealthVerdictTest {
 
   private void publishCauses() throws Exception {
     CompletableFuture<RecentCauses> published = new CompletableFuture<>();
-    try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, published::complete)) {
-      runner.onDecided(1, cluster.cib.copy().set("execution-date", "1800000000"), List.of());
+    try (CauseRunner runner =
+        new CauseRunner((size, simple) -> Analyzer.IN_PROCESS, published::complete)) {
+      runner.onDecided(1, cluster.cib.copy().set("execution-date", "1800000000"), List.of(), 1);
       cluster.findings =
           new Reply.Findings(null, published.get(2, TimeUnit.MINUTES), false)
               .updatedBy(Reply.Findings.NONE);

@@ -426,7 +426,8 @@ class IntegrationsTest {
 
   @Test
   void sendsDecisionWithCauses() throws Exception {
-    try (CauseRunner runner = new CauseRunner(size -> Analyzer.IN_PROCESS, recent -> {})) {
+    try (CauseRunner runner =
+        new CauseRunner((size, simple) -> Analyzer.IN_PROCESS, recent -> {})) {
       reasons = runner::of;
       Integrations member = member("n1");
       Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
@@ -436,7 +437,7 @@ class IntegrationsTest {
           .get(0)
           .set("crmd", "offline")
           .set("in_ccm", "false");
-      runner.onDecided(12, before.copy(), List.of());
+      runner.onDecided(12, before.copy(), List.of(), 1);
       List<String> actions =
           Explainer.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
               .decision()
