@@ -43,14 +43,13 @@ public final class CibWriter {
         Stream.iterate(0, first -> first < count, first -> first + BATCH_SIZE)
             .flatMap(first -> batch(first, Math.min(first + BATCH_SIZE, count), child).stream());
     return Stream.concat(
-        Stream.concat(Stream.of(text(out -> openTag(element, out)), ">\n"), children),
-        Stream.of("</" + element.name() + ">\n"));
+        Stream.concat(Stream.of(startTag(element, 0)), children), Stream.of(endTag(element, 0)));
   }
 
   private static List<String> batch(int first, int end, IntFunction<Element> child) {
     return IntStream.range(first, end)
         .parallel()
-        .mapToObj(index -> text(out -> write(child.apply(index), 1, out)))
+        .mapToObj(index -> write(child.apply(index), 1))
         .toList();
   }
 
@@ -73,8 +72,27 @@ public final class CibWriter {
     write(element, 0, out);
   }
 
+  /** Returns the lines of an element that has {@code level} ancestors. */
+  public static String write(Element element, int level) {
+    return text(out -> write(element, level, out));
+  }
+
+  /** Returns the first line of an element that has children and {@code level} ancestors. */
+  public static String startTag(Element element, int level) {
+    return indentation(level) + text(out -> openTag(element, out)) + ">\n";
+  }
+
+  /** Returns the last line of an element that has children and {@code level} ancestors. */
+  public static String endTag(Element element, int level) {
+    return indentation(level) + "</" + element.name() + ">\n";
+  }
+
+  private static String indentation(int level) {
+    return "  ".repeat(Math.min(level, MAX_INDENTED_LEVELS));
+  }
+
   private static void write(Element element, int level, Appendable out) throws IOException {
-    String indentation = "  ".repeat(Math.min(level, MAX_INDENTED_LEVELS));
+    String indentation = indentation(level);
     out.append(indentation);
     if (element.isComment()) {
       out.append("<!--").append(element.get("text")).append("-->\n");
@@ -130,7 +148,7 @@ public final class CibWriter {
       case '\t' -> "&#9;";
       case '\n' -> "&#10;";
       case '\r' -> "&#13;";
-      // Agent output, such as an exit reason, may contain characters that are invalid in XML.
+        // Agent output, such as an exit reason, may contain characters that are invalid in XML.
       default -> c < ' ' || c >= '\uFFFE' ? "?" : "&#" + (int) c + ";";
     };
   }

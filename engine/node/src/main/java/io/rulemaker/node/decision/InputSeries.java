@@ -1,15 +1,8 @@
 package io.rulemaker.node.decision;
 
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.common.thread.ThreadPriority;
 import io.rulemaker.membership.MemberOutput;
-import java.io.BufferedOutputStream;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,7 +14,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +31,7 @@ public final class InputSeries implements AutoCloseable {
   private static final int MAX_QUEUE_SIZE = 20;
 
   private final Path directory;
+  private final InputCompressor compressor = new InputCompressor();
   private final Map<String, Long> next = new HashMap<>();
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
@@ -81,16 +74,7 @@ public final class InputSeries implements AutoCloseable {
       }
       next.put(series, number + 1);
       Path unfinished = directory.resolve(series + ".unfinished");
-      // The default block size needs 8 MB, which would cause a full garbage collection during a
-      // failover.
-      try (OutputStream compressed =
-          new BZip2CompressorOutputStream(
-              new BufferedOutputStream(Files.newOutputStream(unfinished)),
-              BZip2CompressorOutputStream.MIN_BLOCKSIZE)) {
-        Writer out = new BufferedWriter(new OutputStreamWriter(compressed, StandardCharsets.UTF_8));
-        CibWriter.write(input.cib(), out);
-        out.flush();
-      }
+      Files.write(unfinished, compressor.compress(input.cib()));
       Path file = directory.resolve(series + "-" + number + ".bz2");
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
       Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
