@@ -637,10 +637,10 @@ class ClusterCommandTest {
 
   @Test
   void restoreReportsNewerConfigurationFormat() throws Exception {
-    String archive = craftedBackup("document", "rulemaker-document 3 sha512 0\n");
+    String archive = craftedBackup("document", "rulemaker-document 4 sha512 0\n");
     assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
     String error = err.toString();
-    assertTrue(error.contains("format 3: expected 2; use the release that wrote it"), error);
+    assertTrue(error.contains("format 4: expected 3; use the release that wrote it"), error);
     assertFalse(error.contains("corrupt"), error);
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.membership.store;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.ElementPatch;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.ConfigurationStore;
 import io.rulemaker.controller.port.MemberDocument;
@@ -10,10 +11,12 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,11 +29,20 @@ import org.jspecify.annotations.Nullable;
  * therefore survives even if the content becomes unreadable. A vote only renames the newest file. A
  * full disk does not prevent writes ({@link ReservedSpace}). Must be used by only one process and
  * one thread at a time.
+ *
+ * <p>Most versions of a large configuration are stored as a change to the last whole one, their
+ * <i>base</i>. No version depends on more than that one file.
  */
 public final class FileConfigurationStore implements ConfigurationStore {
   public static final int RETAINED_VERSIONS = 100;
 
   private static final int FILES_RETAINED_WHEN_FULL = 10;
+
+  /** The size, in elements, below which every version is stored whole. */
+  private static final int MIN_SIZE_FOR_CHANGES = 1_000;
+
+  /** Limits the versions that are lost if their base is corrupt. */
+  private static final int MAX_CHANGES_PER_BASE = 20;
 
   private static final Pattern NAME = Pattern.compile("cib-(\\d{1,18})-(\\d{1,18})\\.xml");
 
@@ -41,6 +53,11 @@ public final class FileConfigurationStore implements ConfigurationStore {
 
   /** The newest file and the state that it holds; null if that is not known for certain. */
   private @Nullable Current current;
+
+  /** The last whole version that this process has written; null if the next must be whole. */
+  private @Nullable Base base;
+
+  private record Base(long number, Element cib, int bytes) {}
 
   private record Current(Version version, MemberDocument document) {}
 
@@ -64,9 +81,10 @@ public final class FileConfigurationStore implements ConfigurationStore {
       return Optional.empty();
     }
     long promised = versions.stream().mapToLong(Version::promised).max().orElseThrow();
+    DocumentFile.Bases bases = bases(versions);
     for (Version version : versions) {
       try {
-        MemberDocument document = DocumentFile.read(read(version));
+        MemberDocument document = DocumentFile.read(read(version), bases);
         boolean rolledBack = version != versions.get(0);
         current = rolledBack ? null : new Current(version, document);
         if (rolledBack) {
@@ -124,12 +142,12 @@ public final class FileConfigurationStore implements ConfigurationStore {
 
       Version version = new Version(number, document.promised());
       String file = version.file();
-      byte[] content = DocumentFile.write(document);
-      try {
-        directory.write(file, content);
-        reserve.allocate(content.length);
-      } catch (IOException e) {
-        writeToFullDisk(file, content);
+      Base last = base;
+      base = null; // A failed write may leave a whole version behind, which no change must skip.
+      if (last != null && storeChange(file, document, last)) {
+        base = last;
+      } else {
+        storeWhole(version, document);
       }
       if (number % 10 == 0) {
         removeOld(RETAINED_VERSIONS);
@@ -141,18 +159,48 @@ public final class FileConfigurationStore implements ConfigurationStore {
     }
   }
 
+  /** Returns false if the version must be stored whole. */
+  private boolean storeChange(String file, MemberDocument document, Base last) {
+    Element cib = document.cib();
+    if (cib == null
+        || cib.size() < MIN_SIZE_FOR_CHANGES
+        || newest - last.number() > MAX_CHANGES_PER_BASE
+        || !ElementPatch.isPortable(last.cib(), cib)) {
+      return false;
+    }
+    byte[] content = DocumentFile.writeChange(document, last.number(), last.cib());
+    if (content.length > last.bytes() / 4) {
+      return false; // The reserved space must suffice for the whole of any version.
+    }
+    try {
+      directory.write(file, content);
+      return true;
+    } catch (IOException e) {
+      return false; // Writing a whole version frees space, and reports any other failure.
+    }
+  }
+
+  private void storeWhole(Version version, MemberDocument document)
+      throws IOException, StoreException {
+    byte[] content = DocumentFile.write(document);
+    try {
+      directory.write(version.file(), content);
+      reserve.allocate(content.length);
+      Element cib = document.cib();
+      base = cib == null ? null : new Base(version.number(), cib.copy(), content.length);
+    } catch (IOException e) {
+      writeToFullDisk(version.file(), content);
+    }
+  }
+
   private void writeToFullDisk(String file, byte[] content) throws IOException, StoreException {
     // Deleting old versions also frees the directory entry that a rename may need.
     removeOld(FILES_RETAINED_WHEN_FULL);
     try {
       directory.write(file, content);
     } catch (IOException e) {
-      List<String> obsolete =
-          versions().stream()
-              .map(Version::file)
-              .filter(name -> !name.equals(file))
-              .skip(1)
-              .toList();
+      List<Version> others = versions().stream().filter(it -> !it.file().equals(file)).toList();
+      List<String> obsolete = unneeded(others, 1).stream().map(Version::file).toList();
       if (!reserve.write(file, content, obsolete)) {
         throw e;
       }
@@ -167,9 +215,11 @@ public final class FileConfigurationStore implements ConfigurationStore {
    */
   public List<Reply.StoredVersion> history(@Nullable String wanted) throws StoreException {
     Map<String, Reply.StoredVersion> found = new LinkedHashMap<>();
-    for (Version version : versions()) {
+    List<Version> versions = versions();
+    DocumentFile.Bases bases = bases(versions);
+    for (Version version : versions) {
       try {
-        Element cib = DocumentFile.read(read(version)).cib();
+        Element cib = DocumentFile.read(read(version), bases).cib();
         String name = cib == null ? "" : CibVersion.of(cib).configuration();
         if (cib != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
@@ -185,6 +235,35 @@ public final class FileConfigurationStore implements ConfigurationStore {
       }
     }
     return List.copyOf(found.values());
+  }
+
+  /** Returns a reader that parses a base once for all the consecutive changes to it. */
+  private DocumentFile.Bases bases(List<Version> versions) {
+    Map<Long, Element> last = new HashMap<>();
+    return number -> {
+      Element cib = last.get(number);
+      if (cib == null) {
+        cib = readBase(versions, number);
+        last.clear();
+        last.put(number, cib);
+      }
+      return cib;
+    };
+  }
+
+  private Element readBase(List<Version> versions, long number)
+      throws DocumentFile.CorruptFileException, UnsupportedFormatException {
+    try {
+      Version version =
+          versions.stream()
+              .filter(each -> each.number() == number)
+              .findFirst()
+              .orElseThrow(() -> new IOException("the file is missing"));
+      return DocumentFile.read(read(version)).requireCib();
+    } catch (DocumentFile.CorruptFileException | IOException | StoreException e) {
+      throw new DocumentFile.CorruptFileException(
+          "it changes version " + number + ", which cannot be read: " + e.getMessage(), e);
+    }
   }
 
   /** Reads a version, even if a vote has renamed its file since the directory was listed. */
@@ -212,8 +291,30 @@ public final class FileConfigurationStore implements ConfigurationStore {
   }
 
   private void removeOld(int retainCount) throws IOException, StoreException {
-    for (Version version : versions().stream().skip(retainCount).toList()) {
+    for (Version version : unneeded(versions(), retainCount)) {
       directory.delete(version.file());
+    }
+  }
+
+  /** Returns the versions other than the newest ones and their bases. */
+  private List<Version> unneeded(List<Version> versions, int retainCount) {
+    if (versions.size() <= retainCount) {
+      return List.of();
+    }
+    // The base of any version in between is either retained, or one of these.
+    List<OptionalLong> needed =
+        List.of(baseOf(versions.get(0)), baseOf(versions.get(retainCount - 1)));
+    return versions.stream()
+        .skip(retainCount)
+        .filter(each -> !needed.contains(OptionalLong.of(each.number())))
+        .toList();
+  }
+
+  private OptionalLong baseOf(Version version) {
+    try {
+      return DocumentFile.baseOf(directory.read(version.file()));
+    } catch (IOException e) {
+      return OptionalLong.empty(); // A version that cannot be read needs no base.
     }
   }
 

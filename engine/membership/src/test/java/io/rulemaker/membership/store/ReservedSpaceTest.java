@@ -115,4 +115,27 @@ class ReservedSpaceTest {
 
     assertEquals(new MemberDocument(2, 0, null), store().load().orElseThrow());
   }
+
+  @Test
+  void neverReusesTheBaseOfTheNewestVersion() throws Exception {
+    FileConfigurationStore store = store();
+    for (int term = 1; term <= 3; term++) {
+      store.store(large(term));
+    }
+    directory.files.keySet().removeIf(name -> name.startsWith("reserve"));
+    directory.full = true;
+    directory.tears = true;
+
+    assertThrows(StoreException.class, () -> store.store(large(4)));
+
+    assertEquals(3, store().load().orElseThrow().writtenIn());
+  }
+
+  private static MemberDocument large(long term) {
+    MemberDocument document = document(term);
+    for (int i = 0; i < 1_200; i++) {
+      document.requireCib().add("primitive", "r" + i);
+    }
+    return document;
+  }
 }

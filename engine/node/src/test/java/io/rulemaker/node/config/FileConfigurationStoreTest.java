@@ -191,9 +191,9 @@ class FileConfigurationStoreTest {
   void doesNotFallBackFromFileOfUnknownVersion() throws Exception {
     store().store(document(64, 1));
     store().store(document(64, 2));
-    Files.writeString(newest(), "rulemaker-document 3 anything\n");
+    Files.writeString(newest(), "rulemaker-document 4 anything\n");
     String message = assertThrows(StoreException.class, () -> store().load()).getMessage();
-    assertTrue(message.contains("unsupported stored configuration format 3: expected 2"), message);
+    assertTrue(message.contains("unsupported stored configuration format 4: expected 3"), message);
   }
 
   @Test
@@ -280,5 +280,58 @@ class FileConfigurationStoreTest {
       assertEquals(List.of(), warnings, "a kill leaves no damaged version");
       last = loaded.promised();
     }
+  }
+
+  /** Returns a large configuration, in which the resource with the epoch's number is marked. */
+  private static MemberDocument large(int epoch) {
+    MemberDocument document = document(64, epoch);
+    Element resources =
+        document.cib().getOrCreateChild("configuration").getOrCreateChild("resources");
+    for (int i = 0; i < 1_200; i++) {
+      resources.add("primitive", "r" + i).set("description", i == epoch ? "marked" : null);
+    }
+    return document;
+  }
+
+  @Test
+  void storesOnlyTheChangesOfALargeConfiguration() throws Exception {
+    FileConfigurationStore store = store();
+    store.store(large(1));
+    store.store(large(2));
+    store.store(large(3).restored());
+
+    new GoldenFile("cib-3-64.xml").assertMatches(Files.readAllBytes(newest()));
+    MemberDocument loaded = store().load().orElseThrow();
+    assertTrue(loaded.recovering());
+    assertTrue(large(3).cib().contentEquals(loaded.cib()));
+  }
+
+  @Test
+  void keepsTheBaseOfEveryRetainedVersion() throws Exception {
+    FileConfigurationStore store = store();
+    for (int i = 1; i <= 130; i++) {
+      store.store(large(i));
+    }
+
+    assertEquals(FileConfigurationStore.RETAINED_VERSIONS + 1, store().history(null).size());
+    for (int epoch : List.of(31, 43, 130)) {
+      Element stored = store().history("0." + epoch).get(0).configuration();
+      assertTrue(large(epoch).cib().child("configuration").contentEquals(stored), "" + epoch);
+    }
+  }
+
+  @Test
+  void fallsBackAndRecoversIfTheBaseIsCorrupt() throws Exception {
+    store().store(large(1));
+    FileConfigurationStore store = store();
+    store.store(large(2));
+    Path base = newest();
+    store.store(large(3));
+    Files.writeString(base, Files.readString(base).replace("r7", "r8"));
+
+    MemberDocument loaded = store().load().orElseThrow();
+
+    assertEquals(List.of("1", true), List.of(epoch(loaded), loaded.recovering()));
+    assertTrue(warnings.get(0).contains("it changes version 2"), warnings.get(0));
   }
 }
