@@ -3,6 +3,7 @@ package io.rulemaker.admin.analysis;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ChangedResources;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.Access;
@@ -12,6 +13,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -40,22 +42,18 @@ public record TrialDecision(
     if (current == null || !ConfiguredPolicies.isPlain(configuration)) {
       return true;
     }
-    Element before = ConfiguredPolicies.without(current);
-    Element after = ConfiguredPolicies.without(configuration);
+    ChangedResources changed =
+        ChangedResources.of(
+            ConfiguredPolicies.without(current), ConfiguredPolicies.without(configuration));
+    Element before = changed.before();
+    Element after = changed.after();
     if (before.contentEquals(after)) {
       return false;
-    } else if (requester != null || hasSharedValues(after)) {
+    } else if (requester != null || changed.hasSharedValues()) {
       return true;
     }
     long growth = removeParameters(after) - removeParameters(before);
     return growth > MAX_UNTESTED_GROWTH || !before.contentEquals(after);
-  }
-
-  /** Returns whether a reference could make a parameter an option such as {@code clone-max}. */
-  private static boolean hasSharedValues(Element configuration) {
-    return Stream.of("nvpair", "instance_attributes", "meta_attributes")
-        .flatMap(tag -> configuration.descendants(tag).stream())
-        .anyMatch(element -> element.has("id-ref"));
   }
 
   /**
@@ -64,9 +62,14 @@ public record TrialDecision(
    */
   private static long removeParameters(Element configuration) {
     long length = 0;
-    for (Element set : configuration.descendants("instance_attributes")) {
-      boolean plain = set.children().stream().allMatch(TrialDecision::isValue);
-      if (plain && (set.parent().is("node") || isSinglePrimitive(set.parent()))) {
+    List<Element> sets =
+        Stream.of("nodes", "resources")
+            .flatMap(section -> configuration.children(section).stream())
+            .flatMap(section -> section.descendants("instance_attributes").stream())
+            .toList();
+    for (Element set : sets) {
+      if (ChangedResources.isPlainParameters(set)
+          && (set.parent().is("node") || isSinglePrimitive(set.parent()))) {
         length += CibWriter.write(set).length();
         set.detach();
       }
@@ -77,10 +80,6 @@ public record TrialDecision(
   private static boolean isSinglePrimitive(Element owner) {
     return owner.is("primitive")
         && (owner.parent().is("group") ? owner.parent() : owner).parent().is("resources");
-  }
-
-  private static boolean isValue(Element pair) {
-    return pair.is("nvpair") && pair.children().isEmpty();
   }
 
   @Override

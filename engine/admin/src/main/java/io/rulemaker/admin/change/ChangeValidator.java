@@ -11,10 +11,12 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.analysis.survive.InterpretedAgents;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.analysis.verify.IntermediateStates;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.edit.ChangedResources;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
@@ -71,7 +73,8 @@ record ChangeValidator(
     }
     if (thorough && installed != null) {
       try (InstalledAgents agents = installed.get()) {
-        AgentCheck.problems(agents, state.cib().child("configuration"), configuration)
+        var parts = ChangedResources.of(Cibs.configuration(state.cib()), configuration);
+        AgentCheck.problems(agents, parts.before(), parts.after())
             .forEach(problem -> warnings.accept(problem.toString()));
       }
     }
@@ -140,9 +143,7 @@ record ChangeValidator(
   private List<Problem> newErrors(
       Element configuration, Element changed, Predicate<Problem> tolerated) {
     List<Problem> errors = new ArrayList<>();
-    Analyzer verifier = isCheap(configuration) ? Analyzer.IN_PROCESS : analyzer;
-    for (Problem problem :
-        verifier.run(new NewProblems(Cibs.withoutHistories(state.cib()), changed))) {
+    for (Problem problem : newProblems(configuration, changed)) {
       if (problem.severity() == Severity.ERROR && !tolerated.test(problem)) {
         errors.add(problem);
       } else {
@@ -150,6 +151,21 @@ record ChangeValidator(
       }
     }
     return errors;
+  }
+
+  /** A change of parameters that only their agents read is checked without the other resources. */
+  private List<Problem> newProblems(Element configuration, Element changed) {
+    Element current = Cibs.withoutHistories(state.cib());
+    ChangedResources parts =
+        ChangedResources.of(current.getOrCreateChild("configuration"), configuration);
+    if (parts.onlyParametersDiffer()
+        && parts.primitives().stream().noneMatch(InterpretedAgents::includes)
+        && !new TrialDecision(state.cib(), configuration, null, null).isNeeded()) {
+      Element after = Cibs.upgraded(ChangedResources.asCib(current, parts.after()));
+      return new NewProblems(ChangedResources.asCib(current, parts.before()), after).run();
+    }
+    Analyzer verifier = isCheap(configuration) ? Analyzer.IN_PROCESS : analyzer;
+    return verifier.run(new NewProblems(current, changed));
   }
 
   private Element proposed(Element configuration) {
@@ -196,8 +212,8 @@ record ChangeValidator(
 
   /** Warns about the agents of new resources that another member lacks. */
   void checkOtherMembers(LiveConnection connection, Element configuration) {
-    List<String> agents =
-        MissingSoftware.agentsAdded(Cibs.configuration(state.cib()), configuration);
+    ChangedResources parts = ChangedResources.of(Cibs.configuration(state.cib()), configuration);
+    List<String> agents = MissingSoftware.agentsAdded(parts.before(), parts.after());
     String message =
         "warning: agent '%s' is not installed on %s (install it on every node that may run the resource)";
     MissingSoftware.onOtherMembers(connection, state, agents, List.of(), unchecked -> {})

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.configuration;
 
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Derived;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.Limit;
 import io.rulemaker.cib.value.Booleans;
@@ -29,11 +30,16 @@ public final class SizeLimits {
   /** The size of an attribute's element, apart from its names and its value. */
   private static final int ATTRIBUTE_BYTES = 64;
 
+  private static final Derived<Long> ENTRY_BYTES =
+      new Derived<>(entry -> bytes(CibWriter.write(entry, 2)));
+
+  private static final Derived<OperationBytes> OPERATIONS = new Derived<>(OperationBytes::of);
+
   private SizeLimits() {}
 
   /** Returns the limit that a new {@code configuration} element exceeds, if any. */
   public static Optional<String> violation(Element before, Element after) {
-    return growth(Limit.CONFIGURATION, SizeLimits::xmlBytes, before, after)
+    return growth(Limit.CONFIGURATION, SizeLimits::configurationBytes, before, after)
         .or(() -> growth(Limit.OPERATION_HISTORY, SizeLimits::historyBytes, before, after));
   }
 
@@ -91,7 +97,23 @@ public final class SizeLimits {
   }
 
   private static long xmlBytes(Element element) {
-    return CibWriter.write(element).getBytes(StandardCharsets.UTF_8).length;
+    return bytes(CibWriter.write(element));
+  }
+
+  private static long bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  private static long configurationBytes(Element configuration) {
+    return framed(configuration, 0, section -> framed(section, 1, ENTRY_BYTES::of));
+  }
+
+  /** Returns the size of an element as XML, given that of its children. */
+  private static long framed(Element element, int level, ToLongFunction<Element> childBytes) {
+    return element.children().isEmpty()
+        ? bytes(CibWriter.write(element, level))
+        : bytes(CibWriter.startTag(element, level) + CibWriter.endTag(element, level))
+            + element.children().stream().mapToLong(childBytes).sum();
   }
 
   /** Every node records a probe of each resource, and each instance its recurring operations. */
@@ -99,29 +121,46 @@ public final class SizeLimits {
     long nodes = configuration.childrenOf("nodes", "node").size();
     long bytes = 0;
     for (Element top : configuration.childrenOf("resources")) {
+      OperationBytes each = OPERATIONS.of(top);
+      long names = each.isSingle() ? 1 : namedInstances(top, nodes);
       long instances = top.is("primitive") || top.is("group") ? 1 : nodes;
-      for (Element primitive : top.descendants("primitive")) {
-        long operations =
-            nodes * namedInstances(top, nodes)
-                + instances
-                    * primitive.childrenOf("operations", "op").stream()
-                        .filter(op -> op.get("name", "").equals("monitor"))
-                        .count();
-        bytes +=
-            operations * (OPERATION_BYTES + IDS_PER_OPERATION * textBytes(primitive.get("id", "")));
-      }
+      bytes += nodes * names * each.probes() + instances * each.monitors();
     }
     return bytes;
   }
 
-  /** Returns the number of names under which a node records each primitive of a resource. */
+  /** The size of one probe, and of one result of each monitor, of all primitives in a resource. */
+  private record OperationBytes(long probes, long monitors, boolean isSingle) {
+    static OperationBytes of(Element top) {
+      long probes = 0;
+      long monitors = 0;
+      for (Element primitive : top.descendants("primitive")) {
+        long each = OPERATION_BYTES + IDS_PER_OPERATION * textBytes(primitive.get("id", ""));
+        probes += each;
+        monitors +=
+            each
+                * primitive.childrenOf("operations", "op").stream()
+                    .filter(op -> op.get("name", "").equals("monitor"))
+                    .count();
+      }
+      return new OperationBytes(probes, monitors, !isUnique(meta(top)));
+    }
+  }
+
+  /** Returns the number of names under which a node records each primitive of a unique clone. */
   private static long namedInstances(Element top, long nodes) {
+    return Math.max(1, Score.parse(meta(top).get("clone-max")).orElse((int) nodes));
+  }
+
+  private static Map<String, String> meta(Element top) {
     Map<String, String> meta = new HashMap<>();
     top.childrenOf("meta_attributes", "nvpair")
         .forEach(pair -> meta.put(pair.get("name"), pair.get("value")));
-    boolean unique =
-        Booleans.isTrue(meta.get("globally-unique"))
-            || Score.parse(meta.get("clone-node-max")).orElse(1) > 1;
-    return unique ? Math.max(1, Score.parse(meta.get("clone-max")).orElse((int) nodes)) : 1;
+    return meta;
+  }
+
+  private static boolean isUnique(Map<String, String> meta) {
+    return Booleans.isTrue(meta.get("globally-unique"))
+        || Score.parse(meta.get("clone-node-max")).orElse(1) > 1;
   }
 }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.ElementPatch;
+import io.rulemaker.cib.edit.ChangedResources;
 import io.rulemaker.cib.integration.IntegrationCredentials;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Members;
@@ -110,11 +112,17 @@ record DocumentBuilder(
     return change.client == null
         ? Optional.empty()
         : SizeLimits.violation(active.child("configuration"), change.cib().child("configuration"))
-            .or(() -> CibValidator.problem(change.cib()))
+            .or(() -> CibValidator.problem(changedPart(change.cib(), active)))
             .or(() -> newTimeoutError(change.cib(), active))
             .or(() -> newQuorumError(change.cib(), active))
             .or(() -> deletions.problem(active, change.cib()))
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
+  }
+
+  /** Returns the part of a CIB that a change can have made invalid. */
+  private static Element changedPart(Element cib, Element active) {
+    var changed = ChangedResources.of(active.child("configuration"), cib.child("configuration"));
+    return changed.onlyParametersDiffer() ? ChangedResources.asCib(cib, changed.after()) : cib;
   }
 
   /**
@@ -155,7 +163,11 @@ record DocumentBuilder(
   private void writeConfiguration(ConfigurationChange change, CibVersion version) {
     Element former = change.cib().child("configuration");
     former.detach();
-    Element configuration = change.cib().insert(0, requireNonNull(change.configuration).copy());
+    // A configuration from another process shares nothing with the current one.
+    Element configuration =
+        change
+            .cib()
+            .insert(0, ElementPatch.update(former.copy(), requireNonNull(change.configuration)));
     ConfiguredPolicies.keep(former, configuration);
     change.warnings = IntegrationCredentials.discardRedirected(former, configuration);
     housekeeping.complete(configuration);
