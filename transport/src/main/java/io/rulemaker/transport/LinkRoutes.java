@@ -42,7 +42,7 @@ final class LinkRoutes extends RouteBuilder {
   static final String INBOUND_ROUTE_ID = "in";
 
   /** A full queue blocks its producer, because a lost action could get a healthy node fenced. */
-  private static final String QUEUE_OPTIONS = "?size=16384&blockWhenFull=true&pollTimeout=200";
+  private static final String QUEUE_OPTIONS = "?size=16384&blockWhenFull=true&pollTimeout=2000";
 
   private static final String TRANSMIT = "direct:transmit";
 

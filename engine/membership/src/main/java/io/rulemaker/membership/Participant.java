@@ -59,4 +59,9 @@ public interface Participant {
   default boolean supersedesOtherLeaders() {
     return leads();
   }
+
+  /** Returns only the mode of {@link #selfFencing}, which can be cheaper. */
+  default SelfFencing.Mode selfFencingMode(long nowMs) {
+    return selfFencing(nowMs).mode();
+  }
 }

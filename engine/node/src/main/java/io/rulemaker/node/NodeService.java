@@ -59,6 +59,7 @@ import io.rulemaker.node.runtime.DiskWriter;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeClocks;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.runtime.Poller;
 import io.rulemaker.node.runtime.ServiceManager;
 import io.rulemaker.node.safety.NodeWatchdog;
 import io.rulemaker.node.safety.RestartGuard;
@@ -81,6 +82,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -151,6 +154,7 @@ public final class NodeService {
   /** Takes part in an upgrade, and waits for the leader meanwhile. */
   private final NodeTimers upgradeTimers = new NodeTimers(1, "upgrade");
 
+  private final List<Poller> pollers = new CopyOnWriteArrayList<>();
   private final UpgradeDriver upgrades;
   private final CibCopy cibCopy = new CibCopy();
   private final NeighborCaches neighborCaches;
@@ -425,11 +429,10 @@ public final class NodeService {
       UnconfirmedChangeWatcher unconfirmed =
           new UnconfirmedChangeWatcher(
               config.node(), clocks.wall(), clocks.monotonic(), current::unconfirmed, store, loop);
-      fileTimers.every(POLL_INTERVAL_MS, unconfirmed::check);
+      pollWhile(fileTimers, unconfirmed::check, () -> current.unconfirmed().isPresent());
     }
     useLossDetection(lossDetection);
     disk.start();
-    timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     queryTimers.after(0, ThreadPriority::setCompute);
     hostTimers.after(0, ThreadPriority::setCompute);
     server.start();
@@ -440,11 +443,11 @@ public final class NodeService {
 
     if (!config.role().isExecutor()) {
       timeline.start();
-      timers.every(POLL_INTERVAL_MS, integrations::reconcile);
-      queryTimers.every(POLL_INTERVAL_MS, integrations::save);
+      pollWhile(timers, integrations::reconcile, integrations::isInUse);
+      pollWhile(queryTimers, integrations::save, integrations::hasQueues);
       // The server's threads inherit this priority, so that clients cannot delay heartbeats.
       httpsTimers.after(0, ThreadPriority::setCompute);
-      httpsTimers.every(POLL_INTERVAL_MS, https::reconcile);
+      pollWhile(httpsTimers, https::reconcile, () -> false);
     }
     try {
       network.link.open(network);
@@ -459,7 +462,8 @@ public final class NodeService {
     }
     hostTimers.after(0, neighborCaches::reconcile);
     hostTimers.every(INTERFACE_CHECK_INTERVAL_MS, neighborCaches::reconcile);
-    hostTimers.every(POLL_INTERVAL_MS, this::updateCibCopy);
+    hostTimers.after(0, this::updateCibCopy);
+    hostTimers.every(INTERFACE_CHECK_INTERVAL_MS, this::updateCibCopy);
     upgradeTimers.after(0, ThreadPriority::setCompute);
     upgrades.start(upgradeTimers);
     superviseMemberThread();
@@ -467,6 +471,13 @@ public final class NodeService {
       memberTimers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
+  }
+
+  /** Runs a task now and after each change of the configuration, and repeats it while needed. */
+  private void pollWhile(NodeTimers thread, Runnable task, BooleanSupplier needed) {
+    Poller poller = new Poller(thread, POLL_INTERVAL_MS, task, needed);
+    pollers.add(poller);
+    poller.wake();
   }
 
   private void updateCibCopy() {
@@ -487,13 +498,19 @@ public final class NodeService {
     }
   }
 
-  /** Sends heartbeats during a slow step, and reports a stall of the member thread. */
+  /**
+   * Sends heartbeats during a slow step, and reports a stall of the member thread or a step of the
+   * system clock.
+   */
   private void superviseMemberThread() {
     long leaseMs = Math.min(lossDetection.leaseMs(), MAX_STEP_LEASE_MS);
     long intervalMs = leaseMs / STEP_HEARTBEATS_PER_LEASE;
     memberTimers.after(intervalMs, this::superviseMemberThread);
-    network.nearMisses.probe(loop::later, intervalMs);
-    loop.heartbeatDuringStep();
+    if (loop.isBusy()) {
+      network.nearMisses.probe(loop::later, intervalMs);
+      loop.heartbeatDuringStep();
+    }
+    clocks.detectStep().ifPresent(loop::offer);
   }
 
   private void useLossDetection(LossDetection timeout) {
@@ -569,6 +586,8 @@ public final class NodeService {
     }
     if (output instanceof MemberOutput.Store request) {
       current.set(request.document().cib());
+      pollers.forEach(Poller::wake);
+      sbd.onConfigurationChanged();
       decisions.onConfigurationChanged();
       watchdog.onConfigurationChanged();
       disk.store(request);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -26,7 +26,12 @@ import org.slf4j.LoggerFactory;
 public final class KeyExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
   private static final String PURPOSE = "keys";
-  private static final long POLL_INTERVAL_MS = 250;
+
+  /** How soon a change of the key files by a command is noticed. */
+  private static final long POLL_INTERVAL_MS = 1_000;
+
+  /** Limits the announcements that other nodes can request. */
+  private static final long BATCH_MS = 200;
 
   /** The interval at which an unchanged announcement is repeated, in case one was lost. */
   private static final long REPEAT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
@@ -37,7 +42,8 @@ public final class KeyExchange implements AutoCloseable {
   private final NodeIdentity identity;
   private final MessageAuthenticator authenticator;
   private final AtomicBoolean requested = new AtomicBoolean(true);
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Semaphore wakeUps = new Semaphore(0);
+  private volatile boolean closed;
 
   /** The last valid announcement of each member. Receiving it again needs no verification. */
   private final Map<String, byte[]> received = new ConcurrentHashMap<>();
@@ -78,15 +84,18 @@ public final class KeyExchange implements AutoCloseable {
           onRemoved.run();
           return;
         }
-      } while (!closed.await(pollIntervalMs(), TimeUnit.MILLISECONDS));
+        awaitWork();
+      } while (!closed);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Executors poll less often, because there may be hundreds and elections do not need them. */
-  private long pollIntervalMs() {
-    return identity.isMember(identity.node()) ? POLL_INTERVAL_MS : 4 * POLL_INTERVAL_MS;
+  private void awaitWork() throws InterruptedException {
+    if (wakeUps.tryAcquire(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS) && !closed) {
+      Thread.sleep(BATCH_MS);
+      wakeUps.drainPermits();
+    }
   }
 
   /** Maintains the key files, and returns an announcement if one is due. */
@@ -139,6 +148,7 @@ public final class KeyExchange implements AutoCloseable {
   /** Schedules an announcement, because another node may be missing keys. */
   public void requestAnnouncement() {
     requested.set(true);
+    wakeUps.release();
   }
 
   /** Learns the sender's renewals and, if it is a member, the entries of its list. */
@@ -156,6 +166,7 @@ public final class KeyExchange implements AutoCloseable {
       if (body.isPresent() && identity.isMember(sender)) {
         identity.learn(KeyList.parse(new String(body.get(), StandardCharsets.UTF_8)));
         received.put(sender, announcement.clone());
+        wakeUps.release();
       }
     } catch (UnsupportedFormatException e) {
       LOG.warn("Ignoring the keys from member '{}': {}", sender, e.getMessage());
@@ -166,9 +177,10 @@ public final class KeyExchange implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    closed = true;
+    wakeUps.release();
     if (thread != null) {
-      thread.await(POLL_INTERVAL_MS);
+      thread.await(2 * BATCH_MS);
     }
   }
 }

@@ -211,6 +211,11 @@ public final class Member implements Participant {
         self.lease().promised());
   }
 
+  @Override
+  public SelfFencing.Mode selfFencingMode(long nowMs) {
+    return member.watchdog().mode();
+  }
+
   private Standing standing(long nowMs) {
     Leadership leading = state.leadership();
     Follower following = state.follower();

@@ -152,6 +152,16 @@ public final class Integrations implements AutoCloseable {
     publish();
   }
 
+  /** Returns whether {@link #reconcile} has work even if the configuration does not change. */
+  public synchronized boolean isInUse() {
+    return !running.isEmpty() || !published.isEmpty();
+  }
+
+  /** Returns whether {@link #save} has work even if the configuration does not change. */
+  public boolean hasQueues() {
+    return !configured.get().isEmpty() || saver.hasFiles();
+  }
+
   private void applyConfiguration() {
     if (closed) {
       return;

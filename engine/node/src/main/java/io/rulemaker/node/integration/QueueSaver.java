@@ -26,6 +26,10 @@ final class QueueSaver {
     existing.forEach(id -> saved.put(id, new Version(null, 0, Totals.NONE)));
   }
 
+  synchronized boolean hasFiles() {
+    return !saved.isEmpty();
+  }
+
   /** Writes the files that are outdated, and deletes those of other integrations. */
   synchronized void save(Map<String, RunningIntegration> running) {
     try {

@@ -56,6 +56,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private long lastRequestId;
   private boolean leadershipReported;
   private volatile boolean leads;
+  private volatile boolean busy;
   private volatile Reply.Findings findings = Reply.Findings.NONE;
   private Optional<String> loggedLeader = Optional.empty();
   private boolean failed;
@@ -90,6 +91,11 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   /** Returns whether the member is the leader, with or without quorum. Thread-safe. */
   public boolean leads() {
     return leads;
+  }
+
+  /** Returns whether an input is being processed or is waiting. Thread-safe. */
+  public boolean isBusy() {
+    return busy || !inbox.isEmpty();
   }
 
   /** Returns the causes that the leader has published. Thread-safe. */
@@ -142,7 +148,10 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private void run() {
     try {
       while (true) {
-        attempt("a task on the member thread", inbox.take());
+        Runnable task = inbox.take();
+        busy = true;
+        attempt("a task on the member thread", task);
+        busy = false;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
@@ -196,7 +205,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     }
     long startedNanos = System.nanoTime();
     long nowMs = clock.nowMs();
-    stepHeartbeats.recordStepStart(nowMs, member.selfFencing(nowMs).mode());
+    stepHeartbeats.recordStepStart(nowMs, member.selfFencingMode(nowMs));
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
     findings = member.findings();

@@ -12,8 +12,6 @@ import org.slf4j.LoggerFactory;
  * must neither end nor extend a lease. Rules, lifetimes and timestamps use the wall clock.
  */
 public final class NodeClocks {
-  /** Interval at which {@link #detectStep} should be called, in ms. */
-  public static final long CHECK_INTERVAL_MS = 250;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeClocks.class);
 

@@ -15,7 +15,7 @@ public final class NodeTimers implements TaskTimer, AutoCloseable {
 
   /** Starts the threads, which the module's README lists by this name. */
   public NodeTimers(int count, String name) {
-    threads = new FixedPool(count, name);
+    threads = new FixedPool(count, name).discardingAfterShutdown();
   }
 
   @Override

@@ -58,6 +58,9 @@ public final class NodeWatchdog {
   /** Whether the device is or was enabled, by this process or by the previous one. */
   private volatile boolean used;
 
+  /** Null before the start, and once the watchdog is being fed. */
+  private NodeTimers feedTimers;
+
   private volatile boolean released;
   private long reportedMs;
   private long promisedMs;
@@ -109,7 +112,10 @@ public final class NodeWatchdog {
    */
   public void start(NodeTimers timers) {
     loop.later(this::tick);
-    timers.every(LossDetection.WATCHDOG_FEED_INTERVAL_MS, this::scheduleTick);
+    synchronized (this) {
+      feedTimers = timers;
+      beginFeedingIfUsed();
+    }
     background.every(RETRY_INTERVAL_MS, this::update);
     if (!config.role().isExecutor()) {
       risks.start(background);
@@ -131,10 +137,11 @@ public final class NodeWatchdog {
     }
   }
 
-  /** Spares the member thread of a node that uses no watchdog. */
-  private void scheduleTick() {
-    if (used) {
-      loop.later(this::tick);
+  /** A node that uses no watchdog has no timer for it. */
+  private synchronized void beginFeedingIfUsed() {
+    if (used && feedTimers != null) {
+      feedTimers.every(LossDetection.WATCHDOG_FEED_INTERVAL_MS, () -> loop.later(this::tick));
+      feedTimers = null;
     }
   }
 
@@ -172,6 +179,7 @@ public final class NodeWatchdog {
         requestedMs = wantedMs;
         feeder.request(wantedMs);
         used = true;
+        beginFeedingIfUsed();
       }
       failure = null;
     } catch (IOException e) {

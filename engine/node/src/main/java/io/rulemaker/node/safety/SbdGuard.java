@@ -14,6 +14,7 @@ import io.rulemaker.fencing.sbd.SbdVerifier;
 import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.runtime.Poller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,12 @@ public final class SbdGuard implements AutoCloseable {
 
   private List<SbdDevice> checkedDevices;
   private SbdReport report;
+
+  private final Poller checker =
+      new Poller(thread, VERIFY_INTERVAL_MS, this::verify, this::isInUse);
+
+  /** Null before the start. */
+  private volatile Poller supervisor;
 
   /** The verified daemon that the other nodes rely on, or null if there is none. */
   private volatile SbdDaemon trusted;
@@ -80,10 +87,19 @@ public final class SbdGuard implements AutoCloseable {
   }
 
   public void start(NodeTimers timers) {
-    thread.after(0, this::verify);
-    thread.every(VERIFY_INTERVAL_MS, this::verify);
-    timers.every(SUPERVISE_INTERVAL_MS, this::supervise);
+    supervisor = new Poller(timers, SUPERVISE_INTERVAL_MS, this::supervise, () -> trusted != null);
+    checker.wake();
     publisher.start(timers);
+  }
+
+  public void onConfigurationChanged() {
+    if (supervisor != null) {
+      checker.wake();
+    }
+  }
+
+  private boolean isInUse() {
+    return trusted != null || !current.sbd().devices().isEmpty();
   }
 
   /** Returns a runner that fails starts and promotions while SBD could not fence this node. */
@@ -147,6 +163,7 @@ public final class SbdGuard implements AutoCloseable {
       return new SbdReport.Unprotected("cannot create " + marker + ": " + e);
     }
     trusted = daemon;
+    supervisor.wake();
     return result;
   }
 
