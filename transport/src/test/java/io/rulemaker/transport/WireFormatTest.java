@@ -249,7 +249,7 @@ class WireFormatTest {
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
         new MemberMessage.Resign(129, "shutting down"),
-        new MemberMessage.ReplicateResponse(129, 4, null),
+        new MemberMessage.ReplicateResponse(129, 4, null, 7),
         new MemberMessage.CheckPoliciesResponse(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
         new MemberMessage.RegisterExecutor(
@@ -354,6 +354,8 @@ class WireFormatTest {
    * serialized text is compared.
    */
   static Stream<Message> withDocuments() {
+    Element earlier = new Element("cib");
+    earlier.add(new Element("configuration"));
     Element cib = cib();
     Element configuration = cib().child("configuration");
     return Stream.of(
@@ -375,6 +377,8 @@ class WireFormatTest {
             new Voting(List.of("web3"), Voting.WitnessVerdict.OUTDATED),
             List.of(new NearMissSummary(new NearMiss("web2", 4_200, 4_100), 12, 2, 1))),
         new MemberMessage.Replicate(129, 4, 129, cib),
+        new MemberMessage.Replicate(129, 5, 129, cib)
+            .relativeTo(new MemberMessage.Replicate(129, 4, 129, earlier)),
         new MemberMessage.CheckPolicies(129, 5, configuration),
         SEGMENT_OF.apply(cib),
         new Recording.StepTaken(

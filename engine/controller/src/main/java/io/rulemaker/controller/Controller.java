@@ -161,6 +161,19 @@ public final class Controller {
     return cib.element();
   }
 
+  /** Returns whether the history of a node has a result that shows the state of an instance. */
+  public boolean hasObserved(String instance, String node) {
+    NodeState state = cib.status().find(node);
+    return state != null
+        && cib.status().histories(state, instance).stream()
+            .anyMatch(history -> !history.observations().isEmpty());
+  }
+
+  /** Returns whether an instance belongs to a configured resource. */
+  public boolean isConfigured(String instance) {
+    return cib.isConfigured(instance);
+  }
+
   /** Returns a node's promise to fence itself, if it has made one. */
   public Optional<WatchdogPromise> watchdogPromise(String node) {
     return Optional.ofNullable(cib.status().find(node)).flatMap(WatchdogPromise::of);
@@ -237,6 +250,23 @@ public final class Controller {
   /** Returns whether a newer decision than that of an action is due or has been made. */
   public boolean isOutdated(TransitionKey key) {
     return !causes.isEmpty() || current == null || key.transition() != decisions;
+  }
+
+  /**
+   * Returns an event with the mark that it needs no decision, if that is so. Any earlier change of
+   * what decisions read has already requested one. The mark is part of the event, so that a
+   * recording is replayed as it happened.
+   */
+  public Event classify(Event event) {
+    if (!(event instanceof Event.AttributeChanged change)) {
+      return event;
+    }
+    boolean unread =
+        decision != null
+            && !needsDecisionRetry()
+            && !decision.readAttributes().includes(change.name());
+    return new Event.AttributeChanged(
+        change.node(), change.name(), change.value(), change.forAgents(), change.set(), unread);
   }
 
   /** Processes one event and returns its effects. The time is in ms since the Unix epoch. */
@@ -521,6 +551,12 @@ public final class Controller {
   /** Returns whether a transition is still waiting for the result of an action. */
   public boolean isAwaitingResult(@Nullable TransitionKey key) {
     return actionInFlight(key) != null;
+  }
+
+  /** Returns whether a timer is the timeout of an action that has ended. */
+  public boolean isObsolete(ControllerTimer fired) {
+    return fired.kind() == ControllerTimer.Kind.ACTION
+        && transitions.find(fired.number(), fired.action()) == null;
   }
 
   /** Returns the in-flight action that has the given key, or null. */

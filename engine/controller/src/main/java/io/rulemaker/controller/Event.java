@@ -164,15 +164,27 @@ public sealed interface Event extends Message {
    * @param forAgents whether the attribute is private to agents. A private attribute is replicated
    *     to all members, but is invisible to rules and triggers no decision.
    * @param set the ID of the set in which a new attribute is stored; null for the default set
+   * @param unread whether the leader has found that nothing reads the attribute, so that it
+   *     triggers no decision
    */
   record AttributeChanged(
-      String node, String name, @Nullable String value, boolean forAgents, @Nullable String set)
+      String node,
+      String name,
+      @Nullable String value,
+      boolean forAgents,
+      @Nullable String set,
+      boolean unread)
       implements Event {
     public AttributeChanged {
       Require.name(node, "node");
       Require.name(name, "name");
       Require.textOrNull(value, "value");
       Require.nameOrNull(set, "set");
+    }
+
+    public AttributeChanged(
+        String node, String name, @Nullable String value, boolean forAgents, @Nullable String set) {
+      this(node, name, value, forAgents, set, false);
     }
 
     public AttributeChanged(String node, String name, @Nullable String value, boolean forAgents) {

@@ -174,7 +174,7 @@ record EventHandler(
     }
     cib.setAttribute(event);
     // Attributes of a node that has left do not affect the decision.
-    if (!event.forAgents() && !cib.expectedDown(event.node())) {
+    if (!event.forAgents() && !event.unread() && !cib.expectedDown(event.node())) {
       controller.abortAndDecide(Trigger.routine(DecisionCauses.of(event)));
     }
   }

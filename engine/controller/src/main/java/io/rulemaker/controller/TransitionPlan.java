@@ -19,6 +19,8 @@ import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.place.MoveLimits;
 import io.rulemaker.scheduler.policy.PolicyReport;
+import io.rulemaker.scheduler.policy.ReadAttributes;
+import io.rulemaker.scheduler.policy.ReadNames;
 import io.rulemaker.scheduler.status.AttributeAges;
 import io.rulemaker.scheduler.status.ConditionAges;
 import io.rulemaker.scheduler.status.FencingLimit;
@@ -63,6 +65,7 @@ import org.jspecify.annotations.Nullable;
  *     been unfenced; empty if the cluster does not unfence nodes
  * @param parameterReaders for each primitive, the executors that may receive its parameters
  * @param hints the conditions that require an operator, one line each
+ * @param readAttributes the node attributes whose change requires a new decision
  */
 public record TransitionPlan(
     TransitionGraph graph,
@@ -88,6 +91,7 @@ public record TransitionPlan(
     Map<String, Set<String>> parameterReaders,
     List<Problem> problems,
     List<String> hints,
+    ReadNames readAttributes,
     PolicyReport policies) {
 
   /**
@@ -170,6 +174,7 @@ public record TransitionPlan(
         parameterReaders(cluster),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
+        ReadAttributes.of(cluster),
         PolicyReport.of(cluster));
   }
 

@@ -461,8 +461,14 @@ public sealed interface Command extends Message {
    * @param after the number of the last line in the previous response; initially 0
    * @param fencingOnly whether to reduce each transition graph to its fencing actions. That is
    *     enough for a timeline, but not for a replay.
+   * @param patches whether to send changed configurations as {@code RecordingPatches}
    */
-  record GetRecording(long term, long after, boolean fencingOnly) implements Command {
+  record GetRecording(long term, long after, boolean fencingOnly, boolean patches)
+      implements Command {
+    public GetRecording(long term, long after, boolean fencingOnly) {
+      this(term, after, fencingOnly, false);
+    }
+
     public GetRecording {
       Require.nonNegative(term, "term");
       Require.nonNegative(after, "after");

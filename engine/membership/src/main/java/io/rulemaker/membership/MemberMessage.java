@@ -1,6 +1,8 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.ElementPatch;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -339,16 +341,79 @@ public sealed interface MemberMessage extends Message {
    *
    * @param number increases with each configuration that the leader sends in this term
    * @param cibTerm the term in which the configuration was written
-   * @param cib the CIB without its status
+   * @param cib the CIB without its status; null if {@code change} is sent instead
    */
-  record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
+  record Replicate(
+      long term, long number, long cibTerm, @Nullable Element cib, @Nullable CibChange change)
+      implements MemberMessage {
     public Replicate {
-      NodeRecords.of(Require.document(cib, "cib"));
+      if (change == null || cib != null) {
+        NodeRecords.of(Require.document(cib, "cib"));
+      }
+    }
+
+    public Replicate(long term, long number, long cibTerm, Element cib) {
+      this(term, number, cibTerm, cib, null);
+    }
+
+    /** Returns the CIB of a message that has the whole of it. */
+    public Element requireCib() {
+      return Require.present(cib, "cib");
+    }
+
+    /** Returns this whole message as a change to an earlier one of the same term. */
+    public Replicate relativeTo(Replicate base) {
+      ElementPatch patch = ElementPatch.between(base.requireCib(), requireCib());
+      return new Replicate(
+          term,
+          number,
+          cibTerm,
+          null,
+          new CibChange(base.number, patch, requireCib().contentHash()));
+    }
+
+    /**
+     * Returns this message with the whole CIB; empty if it is a change that does not fit.
+     *
+     * @param base the receiver's newest whole message, if any
+     */
+    public Optional<Replicate> resolve(@Nullable Replicate base) {
+      if (change == null || cib != null) {
+        return Optional.of(this);
+      } else if (base == null || base.term != term || base.number != change.base()) {
+        return Optional.empty();
+      }
+      try {
+        Element result = change.patch().applyTo(base.requireCib().copy());
+        return result.contentHash() == change.hash()
+            ? Optional.of(new Replicate(term, number, cibTerm, result))
+            : Optional.empty();
+      } catch (CibException | Require.InvalidFieldException e) {
+        return Optional.empty();
+      }
     }
   }
 
-  /** Reports whether the sender persisted a configuration; the problem is null on success. */
-  record ReplicateResponse(long term, long number, @Nullable String problem)
+  /**
+   * A CIB as the difference from an earlier one.
+   *
+   * @param base the number of the {@link Replicate} to which the patch applies
+   * @param hash the content hash of the result
+   */
+  record CibChange(long base, ElementPatch patch, int hash) {
+    public CibChange {
+      Require.present(patch, "patch");
+    }
+  }
+
+  /**
+   * Reports whether the sender persisted a configuration.
+   *
+   * @param problem null on success
+   * @param hash the content hash of the sender's copy, to which it can apply a {@link CibChange}; 0
+   *     if it has none
+   */
+  record ReplicateResponse(long term, long number, @Nullable String problem, int hash)
       implements MemberMessage {}
 
   /**

@@ -254,6 +254,10 @@ public sealed interface Reply extends Message {
     public Recorded {
       lines = Require.all(lines, "lines");
     }
+
+    public Recorded with(List<Recording> others) {
+      return new Recorded(leader, term, last, others, settled, completeMs);
+    }
   }
 
   /** The result of an analysis that the client requested. */

@@ -38,6 +38,7 @@ import java.util.function.Predicate;
  * cause one.
  */
 final class CommitChecker implements Watcher {
+  private final Map<List<Long>, MemberMessage.Replicate> replicated = new HashMap<>();
   private final VirtualCluster cluster;
   private final Set<TransitionKey> unfencings = new HashSet<>();
   private final QuorumOracle voters;
@@ -125,12 +126,20 @@ final class CommitChecker implements Watcher {
         }
       }
     } else if (input instanceof MemberInput.MessageReceived received
-        && received.message() instanceof MemberMessage.Replicate copy) {
+        && received.message() instanceof MemberMessage.Replicate arrived) {
+      MemberMessage.Replicate copy = whole(arrived);
       versions
           .get(ConfigurationVersion.of(new MemberDocument(0, copy.cibTerm(), copy.cib())))
           .receivedBy()
           .add(node);
     }
+  }
+
+  private MemberMessage.Replicate whole(MemberMessage.Replicate message) {
+    MemberMessage.CibChange change = message.change();
+    return message
+        .resolve(change == null ? null : replicated.get(List.of(message.term(), change.base())))
+        .orElseThrow(() -> new InvariantViolation("a replicated change does not fit its base"));
   }
 
   private void recordVersion(
@@ -258,7 +267,9 @@ final class CommitChecker implements Watcher {
             "%s restored the vote of %s without a commit in its term"
                 .formatted(service.instance(), readmit.instance()));
       }
-    } else if (message instanceof MemberMessage.Replicate copy) {
+    } else if (message instanceof MemberMessage.Replicate sent) {
+      MemberMessage.Replicate copy = whole(sent);
+      replicated.put(List.of(copy.term(), copy.number()), copy);
       recordWrite(service, new MemberDocument(copy.term(), copy.cibTerm(), copy.cib()));
     } else if (message instanceof MemberMessage.LeaveRequest) {
       fenced(service.node());

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.analysis.report.ScoreFormatter;
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.WorkingCopy;
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.status.NodeState;
 import io.rulemaker.harness.fuzz.CibMutator;
 import io.rulemaker.harness.generate.RandomClusters;
 import io.rulemaker.harness.generate.ScaleClusters;
@@ -21,10 +24,14 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.policy.ReadAttributes;
+import io.rulemaker.scheduler.policy.ReadNames;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -130,17 +137,50 @@ class SchedulerSessionTest {
     for (long seed = 0; seed < 80; seed++) {
       Element cib = cluster(seed);
       SchedulerSession session = new SchedulerSession(scheduler);
+      WorkingCopy inWorker = new WorkingCopy();
       int[] decided = {0};
       String name = "seed " + seed;
       Controller.Decider decider =
           snapshot -> {
             decided[0]++;
-            return assertSame(session, snapshot, name + ", decision " + decided[0]);
+            Element patched = inWorker.resetTo(snapshot.cib());
+            assertEquals(CibWriter.write(snapshot.cib()), CibWriter.write(patched), name);
+            return assertSame(
+                session,
+                new ClusterSnapshot(patched, snapshot.now()),
+                name + ", decision " + decided[0]);
           };
       new RandomEvents(new Random(seed), decider, cib).run(40);
       decisions += decided[0];
     }
     assertTrue(decisions > 600, "too few decisions for a meaningful test: " + decisions);
+  }
+
+  @Test
+  @Tag("system")
+  void unreadAttributesChangeNoDecision() throws CibException {
+    int changed = 0;
+    for (long seed = 0; seed < 150; seed++) {
+      Element cib = cluster(seed);
+      ClusterSnapshot snapshot = new ClusterSnapshot(cib, NOW);
+      List<String> before = new ArrayList<>();
+      ReadNames read = ReadAttributes.of(decide(scheduler.observe(snapshot), before).cluster());
+      // Any word in the CIB could be the name of an attribute.
+      Set<String> names = new TreeSet<>(Set.of("pingd", "probe_complete"));
+      cib.child("configuration")
+          .walk(each -> each.forEachAttribute((name, value) -> names.add(value)));
+      cib.descendants("nvpair").forEach(pair -> names.add(pair.get("name", "")));
+      names.removeIf(read::includes);
+      Random random = new Random(seed);
+      for (NodeState node : NodeState.all(cib)) {
+        names.forEach(name -> node.setAttribute(name, "" + random.nextInt(3)));
+        changed += names.size();
+      }
+      List<String> after = new ArrayList<>();
+      decide(scheduler.observe(snapshot), after);
+      assertEquals(String.join("\n", before), String.join("\n", after), "seed " + seed);
+    }
+    assertTrue(changed > 10_000, "too few attributes for a meaningful test: " + changed);
   }
 
   @Test
@@ -176,7 +216,14 @@ class SchedulerSessionTest {
   }
 
   private static ClusterSnapshot copy(ClusterSnapshot snapshot) {
-    return new ClusterSnapshot(snapshot.cib().copy(), snapshot.now());
+    return new ClusterSnapshot(unshared(snapshot.cib()), snapshot.now());
+  }
+
+  /** An ordinary copy would share the values that were derived from its content. */
+  private static Element unshared(Element element) {
+    Element copy = element.copyWithoutChildren();
+    element.children().forEach(child -> copy.add(unshared(child)));
+    return copy;
   }
 
   /**

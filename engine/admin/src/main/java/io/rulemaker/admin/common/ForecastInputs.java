@@ -1,81 +1,179 @@
 package io.rulemaker.admin.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.rulemaker.analysis.survive.InterpretedAgents;
+import io.rulemaker.cib.Derived;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ChangedResources;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.rules.PolicySource;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.rulemaker.scheduler.policy.ReadAttributes;
+import io.rulemaker.scheduler.policy.ReadNames;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Identifies everything that a failure analysis reads. Equal inputs give equal forecasts. Whatever
- * is not known to be irrelevant counts as an input.
+ * Everything that a failure analysis reads. Whatever is not known to be irrelevant counts as an
+ * input.
  *
- * @param cibDigest a hash of the CIB without its irrelevant parts
+ * @param cib includes the status and the {@code execution-date}; it must not be modified
+ * @param idle whether the cluster has no pending actions
  */
-public record ForecastInputs(String cibDigest, List<PolicySource> policies, RuntimeFacts facts) {
+public record ForecastInputs(
+    Element cib, List<PolicySource> policies, RuntimeFacts facts, boolean idle) {
   private static final Set<String> BOOKKEEPING = Set.of("num_updates", "cib-last-written");
 
-  /** Returns the inputs for a CIB that includes its status and its {@code execution-date}. */
-  public static ForecastInputs of(Element cib, List<PolicySource> policies, RuntimeFacts facts) {
-    SchedulingInputs read = new SchedulingInputs();
-    read.add(cib);
+  private static final Set<String> AUTHORSHIP =
+      Set.of("epoch", "update-client", "update-reason", "update-kind", "update-subject");
+
+  /** What differs between two runs of an operation that have the same result. */
+  private static final Set<String> RUN_DETAILS =
+      Set.of(
+          "call-id",
+          "transition-key",
+          "transition-magic",
+          "last-rc-change",
+          "queue-time",
+          "exec-time",
+          "op-digest",
+          "op-restart-digest",
+          "op-secure-digest");
+
+  /** A change of an operation's duration that does not justify a new estimate of the downtime. */
+  private static final long NOISE_MS = 1_000;
+
+  private static final Derived<Boolean> READS_TIME =
+      Derived.fromEntries(
+          entry -> !entry.descendants("date_expression").isEmpty(),
+          found -> found.anyMatch(any -> any));
+
+  /** Whether a monitor that failed in the past can affect the placement. */
+  private static final Derived<Boolean> COUNTS_FAILURES =
+      Derived.fromEntries(
+          entry ->
+              !entry
+                  .findAll(
+                      each ->
+                          each.has("on-fail")
+                              || Set.of("on-fail", "migration-threshold")
+                                  .contains(each.get("name", "")))
+                  .isEmpty(),
+          found -> found.anyMatch(any -> any));
+
+  /** Returns whether both give the same forecasts. This costs only what differs between them. */
+  public boolean isEquivalentTo(ForecastInputs earlier) {
+    if (!policies.equals(earlier.policies) || !facts.equals(earlier.facts)) {
+      return false;
+    }
+    Element configuration = cib.child("configuration");
     // A custom policy can read the time and any attribute. The expiry of a failure needs no special
     // case, because the leader then clears it from the status.
     boolean readsAll = !policies.isEmpty();
-    boolean readsTime = readsAll || !cib.descendants("date_expression").isEmpty();
-    MessageDigest digest = sha256();
-    cib.forEachAttribute(
-        (name, value) -> {
-          if (!BOOKKEEPING.contains(name) && (readsTime || !name.equals("execution-date"))) {
-            update(digest, name + "=" + value);
-          }
-        });
-    cib.children().forEach(section -> add(section, 1, readsAll ? null : read, digest));
-    return new ForecastInputs(
-        HexFormat.of().formatHex(digest.digest()), List.copyOf(policies), facts);
+    Comparison comparison =
+        new Comparison(
+            readsAll
+                ? ReadNames.ALL
+                : ReadAttributes.BUILT_IN.and(ReadAttributes.in(configuration)),
+            readsAll || READS_TIME.of(configuration),
+            !readsAll && idle && earlier.idle,
+            !COUNTS_FAILURES.of(configuration));
+    return comparison.isSameConfiguration(earlier.cib.child("configuration"), configuration)
+        && comparison.isSame(earlier.cib.copy(), cib.copy());
   }
 
-  /** Hashes an element. {@code read} is null if all node attributes count. */
-  private static void add(Element element, int depth, SchedulingInputs read, MessageDigest digest) {
-    if (read != null && isIrrelevant(element, read)) {
-      return;
+  /**
+   * Compares two CIBs.
+   *
+   * @param ignoresRestarts whether a completed restart leaves nothing behind that is read
+   * @param ignoresRecoveries whether the same holds for a restart after a failed monitor
+   */
+  private record Comparison(
+      ReadNames attributes, boolean readsTime, boolean ignoresRestarts, boolean ignoresRecoveries) {
+    boolean isSameConfiguration(Element before, Element after) {
+      if (before.contentEquals(after)) {
+        return true;
+      }
+      ChangedResources changed = ChangedResources.of(before, after);
+      return ignoresRestarts
+          && changed.onlyParametersDiffer()
+          && changed.primitives().stream().noneMatch(InterpretedAgents::includes);
     }
-    update(digest, depth + " " + element.name());
-    element.forEachAttribute((name, value) -> update(digest, name + "=" + value));
-    element.children().forEach(child -> add(child, depth + 1, read, digest));
-  }
 
-  /** Matches a transient attribute that nothing reads, and a container of only such attributes. */
-  private static boolean isIrrelevant(Element element, SchedulingInputs read) {
-    if (element.is("transient_attributes") || isTransientSet(element)) {
-      return element.children().stream().allMatch(child -> isIrrelevant(child, read));
+    boolean isSame(Element one, Element other) {
+      if (one.contentEquals(other)) {
+        return true;
+      }
+      List<Element> ones = relevantChildren(one);
+      List<Element> others = relevantChildren(other);
+      boolean same =
+          ones.size() == others.size()
+              && relevantAttributes(one).contentEquals(relevantAttributes(other))
+              && Math.abs(durationMs(one) - durationMs(other)) < NOISE_MS;
+      for (int i = 0; same && i < ones.size(); i++) {
+        same = isSame(ones.get(i), others.get(i));
+      }
+      return same;
     }
-    String name = element.get("name", "");
-    return element.is("nvpair")
-        && isTransientSet(element.parent())
-        && !name.startsWith("#")
-        && !read.includeNodeAttribute(name);
-  }
 
-  private static boolean isTransientSet(Element element) {
-    return element.is("instance_attributes") && element.parent().is("transient_attributes");
-  }
+    private static long durationMs(Element operation) {
+      return Integers.exactLong(operation.get("exec-time"), 0);
+    }
 
-  private static void update(MessageDigest digest, String text) {
-    digest.update(text.getBytes(UTF_8));
-    digest.update((byte) 0);
-  }
+    private Element relevantAttributes(Element element) {
+      Element relevant = element.copyWithoutChildren();
+      if (element.is("cib")) {
+        BOOKKEEPING.forEach(name -> relevant.set(name, null));
+        AUTHORSHIP.forEach(name -> relevant.set(name, null));
+        relevant.set("execution-date", readsTime ? element.get("execution-date") : null);
+      } else if (ignoresRestarts && element.is("lrm_rsc_op") && !isFailure(element)) {
+        RUN_DETAILS.forEach(name -> relevant.set(name, null));
+      }
+      return relevant;
+    }
 
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
+    private List<Element> relevantChildren(Element element) {
+      if (element.is("lrm_resources")) {
+        return element.children();
+      }
+      var relevant = element.children().stream().filter(child -> !isIrrelevant(child));
+      return element.is("lrm_resource")
+          ? relevant.sorted(Comparator.comparing(each -> each.get("id", ""))).toList()
+          : relevant.toList();
+    }
+
+    private boolean isIrrelevant(Element element) {
+      boolean recovered = ignoresRestarts && ignoresRecoveries;
+      String name = element.get("name", "");
+      return switch (element.name()) {
+        case "configuration" -> true; // It is compared separately.
+        case RecordedEvent.SECTION -> ignoresRestarts;
+        case "transient_attributes", "instance_attributes" ->
+            element.children().stream().allMatch(this::isIrrelevant);
+        case "nvpair" ->
+            !attributes.includes(name)
+                || (recovered && name.startsWith("last-failure-"))
+                || (recovered
+                    && name.startsWith("fail-count-")
+                    && Score.parse(element.get("value")).orElse(0) < Score.INFINITY / 2);
+        case "lrm_rsc_op" -> recovered && isFailure(element) && isCrash(element);
+        default -> false;
+      };
+    }
+
+    private static boolean isFailure(Element operation) {
+      return operation.get("id", "").endsWith("_last_failure_0");
+    }
+
+    /** Other exit codes can ban a resource, even without a threshold. */
+    private static boolean isCrash(Element operation) {
+      int exitCode = Integers.parse(operation.get("rc-code"), 0);
+      return "monitor".equals(operation.get("operation"))
+          && Integers.parse(operation.get("interval"), 0) > 0
+          && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.ERROR);
     }
   }
 }

@@ -5,19 +5,20 @@ import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.analysis.verify.KnownSettings;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySource;
-import java.util.HashSet;
+import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.ResourceMeta;
+import io.rulemaker.rules.fact.ResourceParameter;
+import io.rulemaker.scheduler.policy.ReadAttributes;
+import io.rulemaker.scheduler.policy.ReadNames;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Determines which values in a CIB can affect a decision, given its rules and policies. */
 final class SchedulingInputs {
-  private static final String NODE_ATTRIBUTE = "NodeAttribute";
-  private static final String PARAMETER = "ResourceParameter";
-  private static final String META = "ResourceMeta";
-  private static final String PROPERTY = "ClusterOption";
-
   private static final Pattern BUILT_IN_NODE_ATTRIBUTE =
       Pattern.compile(
           "standby|maintenance|terminate|shutdown|site-name|resource-discovery-enabled|watchdog-ms"
@@ -29,89 +30,47 @@ final class SchedulingInputs {
           "description|dc-version|cluster-infrastructure|notification-.*|remote-addr|isolation-.*"
               + "|image|network|options|run-command|host-interface|(source|target)-dir.*");
 
-  /** Matches the start of a policy's pattern for a named value. */
-  private static final Pattern FACT =
-      Pattern.compile(
-          "\\b(" + String.join("|", NODE_ATTRIBUTE, PARAMETER, META, PROPERTY) + ")\\s*+\\(");
-
-  /** Matches a constraint that lists the possible names (group 1). */
-  private static final Pattern NAMES =
-      Pattern.compile(
-          "[(,]\\s*+(?:\\$?\\w++\\s*+:\\s*+)?name\\s*+(==\\s*+\"[^\"\\\\]*+\"|in\\s*+\\((?:[\\s,]++|\"[^\"\\\\]*+\")++\\))\\s*+[,)]");
-
-  private static final Pattern STRING = Pattern.compile("\"([^\"]*+)\"");
-
   /** The names that rules and policies read, by the type of their fact. */
-  private final Set<Name> read = new HashSet<>();
+  private final Map<Class<? extends Record>, ReadNames> read = new HashMap<>();
 
   private boolean readsExitReasons;
 
-  /** A name in which {@code %} and a digit stand for any text, as in a location rule. */
-  private record Name(String fact, String text) {
-    static final String ANY = "%0";
-
-    boolean matches(String otherFact, String name) {
-      return fact.equals(otherFact)
-          && (text.contains("%")
-              ? name.matches(Pattern.quote(text).replaceAll("%\\d", "\\\\E.*\\\\Q"))
-              : text.equals(name));
-    }
-  }
-
   /** Adds the names that the rules, constraints and fencing levels of a CIB refer to. */
   void add(Element cib) {
+    for (Element configuration : cib.descendants("configuration")) {
+      read.merge(NodeAttribute.class, ReadAttributes.in(configuration), ReadNames::and);
+    }
     cib.walk(
         element -> {
-          for (String attribute :
-              List.of("attribute", "score-attribute", "node-attribute", "target-attribute")) {
-            if (element.has(attribute)) {
-              read.add(new Name(NODE_ATTRIBUTE, element.get(attribute)));
-            }
-          }
           String source = element.get("value-source", "literal");
           if (!source.equalsIgnoreCase("literal")) {
-            read.add(
-                new Name(
-                    source.equalsIgnoreCase("meta") ? META : PARAMETER, element.get("value", "")));
+            addValue(
+                source.equalsIgnoreCase("meta") ? ResourceMeta.class : ResourceParameter.class,
+                element);
           }
           if (element.is("nvpair")
               && "name".equals(element.get("name"))
               && (isOfConnectivityAgent(element) || isOfAttributeAgent(element))) {
-            read.add(new Name(NODE_ATTRIBUTE, element.get("value", "")));
+            addValue(NodeAttribute.class, element);
           }
         });
   }
 
-  /** Adds the names that a policy reads. A pattern that lists no names can read all of its type. */
-  void add(PolicySource policy) {
-    String text = policy.withoutComments().text();
-    readsExitReasons |= text.matches("(?s).*[eE]xitReason.*");
-    for (Matcher fact = FACT.matcher(text); fact.find(); ) {
-      Matcher names = NAMES.matcher(ownConstraints(text, fact.end() - 1));
-      List<String> listed =
-          names.find()
-              ? STRING.matcher(names.group(1)).results().map(each -> each.group(1)).toList()
-              : List.of(Name.ANY);
-      listed.forEach(name -> read.add(new Name(fact.group(1), name)));
-    }
+  private void addValue(Class<? extends Record> fact, Element element) {
+    read.merge(fact, new ReadNames(Set.of(element.get("value", ""))), ReadNames::and);
   }
 
-  /** Returns the text from an opening parenthesis to the matching one. */
-  private static String ownConstraints(String text, int start) {
-    int depth = 0;
-    boolean quoted = false;
-    int end = start;
-    do {
-      char c = text.charAt(end++);
-      if (c == '\\') {
-        end++;
-      } else if (c == '"') {
-        quoted = !quoted;
-      } else if (!quoted) {
-        depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      }
-    } while (depth > 0 && end < text.length());
-    return text.substring(start, Math.min(end, text.length()));
+  /** Adds the names that a policy reads. A pattern that lists no names can read all of its type. */
+  void add(PolicySource policy) {
+    readsExitReasons |= policy.withoutComments().text().matches("(?s).*[eE]xitReason.*");
+    for (Class<? extends Record> fact :
+        List.of(
+            NodeAttribute.class,
+            ResourceParameter.class,
+            ResourceMeta.class,
+            ClusterOption.class)) {
+      read.merge(fact, ReadNames.of(policy, fact), ReadNames::and);
+    }
   }
 
   boolean includeExitReasons() {
@@ -119,7 +78,7 @@ final class SchedulingInputs {
   }
 
   boolean includeNodeAttribute(String name) {
-    return BUILT_IN_NODE_ATTRIBUTE.matcher(name).matches() || isRead(NODE_ATTRIBUTE, name);
+    return BUILT_IN_NODE_ATTRIBUTE.matcher(name).matches() || isRead(NodeAttribute.class, name);
   }
 
   /** Returns whether an XML attribute of the configuration can affect a decision. */
@@ -142,17 +101,18 @@ final class SchedulingInputs {
     } else if (owner.is("node") || owner.is("transient_attributes")) {
       return includeNodeAttribute(name);
     } else if (owner.is("crm_config")) {
-      return isRead(PROPERTY, name)
+      return isRead(ClusterOption.class, name)
           || (name.equals("cluster-name")
-              ? isRead(NODE_ATTRIBUTE, "#cluster-name") || isRead(NODE_ATTRIBUTE, "#site-name")
+              ? isRead(NodeAttribute.class, "#cluster-name")
+                  || isRead(NodeAttribute.class, "#site-name")
               : isOption("property", name));
     } else if (pair.parent().is("meta_attributes")) {
       boolean ofOperation = owner.is("op") || owner.is("op_defaults");
       return ofOperation
           ? isOption("operation", name)
-          : isOption("meta", name) || isRead(META, name);
+          : isOption("meta", name) || isRead(ResourceMeta.class, name);
     }
-    return isRead(PARAMETER, name)
+    return isRead(ResourceParameter.class, name)
         || isOption("parameter", name)
         || name.equals("reconnect_interval")
         || (name.matches("provides|delay|action") && "stonith".equals(agentOf(pair, "class")))
@@ -187,7 +147,7 @@ final class SchedulingInputs {
     return KnownSettings.isOption(place, name) && !DESCRIPTIVE.matcher(name).matches();
   }
 
-  private boolean isRead(String fact, String name) {
-    return read.stream().anyMatch(each -> each.matches(fact, name));
+  private boolean isRead(Class<? extends Record> fact, String name) {
+    return read.getOrDefault(fact, ReadNames.NONE).includes(name);
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.analysis.history.ServiceTracker.Cause;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ChangedResources;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitText;
@@ -68,6 +69,9 @@ public final class TimelineBuilder {
   /** The last contact with each absent node that was lost early, because it was off. */
   private final Map<String, Long> offSinceMs = new HashMap<>();
 
+  private Element configuration;
+  private RecentCauses explained = RecentCauses.NONE;
+  private int explainedEvents;
   private long fromMs = -1;
   private long toMs;
   private long term = -1;
@@ -225,6 +229,7 @@ public final class TimelineBuilder {
 
   /** Records which services should run from now on, so that a requested stop is not an outage. */
   private void configured(long atMs, Element configuration) {
+    this.configuration = configuration.copy();
     Element cib = new Element("cib");
     // The connection to an executor is not a service.
     cib.add(configuration.copy())
@@ -278,7 +283,10 @@ public final class TimelineBuilder {
     if (event instanceof Event.MembershipChanged change) {
       membershipChanged(atMs, change);
     } else if (event instanceof Event.ConfigurationChanged change) {
-      configured(atMs, change.configuration());
+      if (configuration == null
+          || !ChangedResources.of(configuration, change.configuration()).onlyParametersDiffer()) {
+        configured(atMs, change.configuration());
+      }
       services.detectOutages(atMs);
     } else if (event instanceof Event.OperationFinished end) {
       operation(atMs, end.key().transition(), end.request(), end.result());
@@ -421,6 +429,11 @@ public final class TimelineBuilder {
    * outages are attached to the last failure or decision before it.
    */
   public void explain(RecentCauses recent) {
+    if (recent.equals(explained) && events.size() == explainedEvents) {
+      return;
+    }
+    explained = recent;
+    explainedEvents = events.size();
     for (Explained decision : recent.decisions()) {
       boolean idle = decision.digest() == Explained.digestOf(List.of());
       for (int i = events.size() - 1; i >= 0 && !decision.causes().isEmpty(); i--) {
@@ -454,6 +467,7 @@ public final class TimelineBuilder {
   public void forget(long beforeMs) {
     if (fromMs < beforeMs) {
       fromMs = beforeMs;
+      explained = RecentCauses.NONE;
       events.removeIf(each -> each.atMs() < beforeMs);
       actions.removeIf(each -> each.toMs() < beforeMs);
       states.forget(beforeMs);

@@ -102,6 +102,19 @@ public record ResilienceSummary(
                 : SurvivalVerdict.unknown("the latest change is still being analyzed"));
   }
 
+  /** Returns this summary for a later state that is known to have the same forecasts. */
+  public ResilienceSummary describing(Element cib) {
+    return new ResilienceSummary(
+        CibVersion.of(cib).configuration(),
+        basisOf(cib),
+        verdict,
+        runtimeFacts,
+        simulatedFailures,
+        unsurvivedFailures,
+        idle,
+        forecasts);
+  }
+
   public ResilienceSummary with(SurvivalVerdict current) {
     return new ResilienceSummary(
         version,

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.controller.Effect;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -27,10 +28,13 @@ public final class DuplicateFilter {
 
   /**
    * Records a forwarded command, and returns whether it is new. A command with a negative ID always
-   * counts as new, because its sender repeats it deliberately.
+   * counts as new, because its sender repeats it deliberately. So does a poll of the recording,
+   * which changes nothing and is sent every second.
    */
   public boolean isNew(String sender, MemberMessage.ForwardRequest command) {
-    return command.id() < 0 || add(sender + " " + command.id());
+    return command.id() < 0
+        || command.command() instanceof Command.GetRecording
+        || add(sender + " " + command.id());
   }
 
   private boolean add(String key) {

@@ -213,6 +213,7 @@ public final class ControlLoop {
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
     } else if (effect instanceof Effect.TransitionEnded ended) {
+      registry.guard().forgetDeleted(control.controller()::isConfigured);
       out.add(new MemberOutput.Publish(ended));
     }
   }

@@ -54,6 +54,7 @@ public record FollowerMessageHandler(
   private void handleFollowerMessage(String sender, Message message) {
     if (message instanceof MemberMessage.ReplicateResponse response
         && response.term() == term.number()) {
+      term.snapshots().recordCopy(sender, response.number(), response.hash());
       if (replication.progress().recordWrite(sender, response.number(), response.problem())) {
         loop.commitIfStored();
       }

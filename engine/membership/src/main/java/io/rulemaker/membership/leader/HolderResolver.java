@@ -124,14 +124,10 @@ final class HolderResolver {
   /** Finds the holds whose action was rejected, so that they still have no history. */
   private void findUnrecorded() {
     for (String node : guard.nodes(Contact.ADMITTED)) {
-      Set<String> recorded = new HashSet<>();
       NodeState state = NodeState.of(control.cib(), node);
-      state.histories().stream()
-          .filter(history -> !history.observations().isEmpty())
-          .forEach(history -> recorded.add(history.resource()));
       guard.holds(node).stream()
           .filter(hold -> state.hasJoined() && hold.action() == null)
-          .filter(hold -> !recorded.contains(hold.resource()))
+          .filter(hold -> !control.controller().hasObserved(hold.resource(), node))
           .forEach(hold -> overlooked.putIfAbsent(Holder.connected(node, hold.resource()), hold));
     }
   }

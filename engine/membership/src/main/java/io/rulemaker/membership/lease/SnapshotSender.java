@@ -1,5 +1,8 @@
 package io.rulemaker.membership.lease;
 
+import static java.util.Objects.requireNonNull;
+
+import io.rulemaker.cib.ElementPatch;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.MemberMessage.SnapshotProbe;
@@ -26,7 +29,12 @@ public final class SnapshotSender {
   /** The newest configuration in flight to each follower. */
   private final Map<String, SentCib> configurations = new TreeMap<>();
 
+  /** The last configuration that each follower was sent. */
+  private final Map<String, FollowerCopy> copies = new TreeMap<>();
+
   private long lastNumber;
+
+  private record FollowerCopy(Replicate sent, boolean confirmed) {}
 
   private record SentCib(long number, long replicateNumber) {}
 
@@ -43,16 +51,38 @@ public final class SnapshotSender {
     }
   }
 
-  /** Sends a configuration that the follower has not been sent before. */
+  /**
+   * Sends a configuration that the follower has not been sent before. If it has confirmed an exact
+   * copy of the last one that it was sent, only the difference is sent.
+   */
   public void sendCib(String node, Replicate copy) {
-    configurations.put(node, new SentCib(++lastNumber, copy.number()));
-    out.send(node, copy);
+    FollowerCopy last = copies.get(node);
+    boolean patches =
+        last != null
+            && last.confirmed()
+            && ElementPatch.isPortable(last.sent().requireCib(), copy.requireCib());
+    send(node, copy, patches ? copy.relativeTo(requireNonNull(last).sent()) : copy);
   }
 
-  /** Sends a configuration again, unless one is in flight. */
+  /** Sends a whole configuration again, unless one is in flight. */
   public void resendCib(String node, Replicate copy) {
     if (!isSendingCib(node)) {
-      sendCib(node, copy);
+      send(node, copy, copy);
+    }
+  }
+
+  private void send(String node, Replicate whole, Replicate message) {
+    configurations.put(node, new SentCib(++lastNumber, whole.number()));
+    copies.put(node, new FollowerCopy(whole, false));
+    out.send(node, message);
+  }
+
+  /** Records the content hash that a follower reports for its copy of a {@link Replicate}. */
+  public void recordCopy(String node, long replicateNumber, int hash) {
+    FollowerCopy last = copies.get(node);
+    if (last != null && last.sent().number() == replicateNumber) {
+      boolean exact = hash != 0 && hash == last.sent().requireCib().contentHash();
+      copies.put(node, new FollowerCopy(last.sent(), exact));
     }
   }
 
@@ -86,5 +116,6 @@ public final class SnapshotSender {
   public void forget(String node) {
     statuses.remove(node);
     configurations.remove(node);
+    copies.remove(node);
   }
 }

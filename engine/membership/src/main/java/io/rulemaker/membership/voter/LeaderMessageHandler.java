@@ -207,7 +207,8 @@ final class LeaderMessageHandler {
     } else if (message instanceof MemberMessage.StatusUpdate update && update.term() == term) {
       updateStatus(sender, update);
     } else if (message instanceof MemberMessage.Replicate copy && copy.term() == term) {
-      store(sender, copy);
+      // The leader sends the whole CIB if a change gets no response.
+      copy.resolve(newestReplicate).ifPresent(whole -> store(sender, whole));
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       checkPolicies(sender, request);
     } else if (message instanceof Dispatch dispatch && dispatch.action().term() == term) {
@@ -282,11 +283,13 @@ final class LeaderMessageHandler {
     newestReplicate = copy;
     disk.store(
         copy.cibTerm(),
-        copy.cib(),
+        copy.requireCib(),
         problem -> {
           quorum.adopt(disk.durable());
           out.send(
-              leader, new MemberMessage.ReplicateResponse(copy.term(), copy.number(), problem));
+              leader,
+              new MemberMessage.ReplicateResponse(
+                  copy.term(), copy.number(), problem, copy.requireCib().contentHash()));
         });
   }
 

@@ -36,7 +36,7 @@ final class ReplicaLagMonitor {
       out.send(
           leader,
           new MemberMessage.ReplicateResponse(
-              heartbeat.term(), 0, "it did not receive the latest version"));
+              heartbeat.term(), 0, "it did not receive the latest version", 0));
     }
     boolean upToDate =
         replica.term() == heartbeat.term() && replica.number() >= heartbeat.statusNumber();

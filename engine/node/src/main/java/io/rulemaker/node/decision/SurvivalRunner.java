@@ -125,9 +125,13 @@ public final class SurvivalRunner {
     Element cib = state.cib().set("execution-date", input.get("execution-date"));
     RuntimeFacts facts = runtimeFacts.get().with(Reply.Fencing.averageMs(state.fencings()));
     List<PolicySource> policies = activePolicies.get();
-    ForecastInputs inputs = ForecastInputs.of(cib, policies, facts);
-    if (lastResult != null && lastResult.inputs().equals(inputs)) {
-      publish(lastResult.summary()); // Another leader may have replaced it in the meantime.
+    ForecastInputs inputs =
+        new ForecastInputs(cib.copy(), List.copyOf(policies), facts, state.settled());
+    if (lastResult != null && inputs.isEquivalentTo(lastResult.inputs())) {
+      publish(
+          lastResult
+              .summary()
+              .describing(cib)); // Another leader may have replaced it in the meantime.
       return;
     }
     worker

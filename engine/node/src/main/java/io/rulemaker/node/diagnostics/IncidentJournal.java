@@ -1,8 +1,5 @@
 package io.rulemaker.node.diagnostics;
 
-import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.Task;
@@ -15,8 +12,6 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -57,8 +52,8 @@ public final class IncidentJournal {
   /** The cluster has decided to fence a node. */
   record Fencing(String node) {}
 
-  /** The compressed CIB, and the active policies. */
-  private record Snapshot(ByteBuffer cib, List<PolicySource> policies) {}
+  /** The CIB, which shares most of its content with the live one, and the active policies. */
+  private record Snapshot(Element cib, List<PolicySource> policies) {}
 
   /** Adds the next page of the leader's recording. */
   public synchronized void take(Reply.Recorded page) {
@@ -103,9 +98,7 @@ public final class IncidentJournal {
 
   private void add(long atMs, Object what) {
     int elements =
-        what instanceof Event.ConfigurationChanged change
-            ? change.configuration().findAll(any -> true).size()
-            : 0;
+        what instanceof Event.ConfigurationChanged change ? change.configuration().size() : 0;
     entries.add(new Entry(atMs, what, EVENT_SIZE + elements));
     size += EVENT_SIZE + elements;
     intervalMs =
@@ -128,19 +121,14 @@ public final class IncidentJournal {
 
   /** Adds the state of the idle cluster, and forgets what no open or future incident needs. */
   public synchronized void snapshot(
-      long atMs, Element cib, List<PolicySource> policies, List<Incident> open) throws IOException {
+      long atMs, Element cib, List<PolicySource> policies, List<Incident> open) {
     Set<Long> needed = new HashSet<>();
     open.forEach(incident -> needed.add(snapshots.floorKey(causeMs(incident))));
     // A change becomes an incident only after its outage has lasted for a while.
     long recentMs = atMs - 2 * Incident.QUIET_MS;
     needed.add(snapshots.floorKey(recentMs));
     snapshots.keySet().removeIf(ms -> ms > atMs || (ms < recentMs && !needed.contains(ms)));
-    snapshots.put(
-        atMs,
-        new Snapshot(
-            ByteBuffer.wrap(
-                IncidentStore.compress(CibWriter.write(cib).getBytes(StandardCharsets.UTF_8))),
-            policies));
+    snapshots.put(atMs, new Snapshot(cib.copy(), policies));
     dropUnusableEntries();
     intervalMs = Long.MAX_VALUE;
   }
@@ -161,16 +149,11 @@ public final class IncidentJournal {
             .takeWhile(entry -> !(entry.what() instanceof Idle) || entry.atMs() < incident.toMs())
             .toList();
     try {
-      Element cib =
-          CibReader.parse(
-              new String(
-                  IncidentStore.decompress(before.getValue().cib().array()),
-                  StandardCharsets.UTF_8),
-              "snapshot");
+      Element cib = before.getValue().cib().copy();
       ExportedFiles files =
           new ExportedFiles(cib, before.getKey(), before.getValue().policies(), during);
       return Optional.of(new IncidentScenario(files, before.getKey()).export(incident, during));
-    } catch (CibException | RuntimeException e) {
+    } catch (RuntimeException e) {
       throw new IOException("cannot export incident " + incident.id() + ": " + e, e);
     }
   }

@@ -102,7 +102,7 @@ record IncidentStore(Path directory) {
     return Path.of(report + ".export.gz");
   }
 
-  static byte[] compress(byte[] content) throws IOException {
+  private static byte[] compress(byte[] content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
       out.write(content);
@@ -110,7 +110,7 @@ record IncidentStore(Path directory) {
     return bytes.toByteArray();
   }
 
-  static byte[] decompress(byte[] content) throws IOException {
+  private static byte[] decompress(byte[] content) throws IOException {
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
       return in.readAllBytes();
     }

@@ -5,7 +5,9 @@ import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.thread.ThreadPriority;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.RecordingPatches;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.IncidentExport;
@@ -51,6 +53,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
 
   private final IncidentStore store;
+  private final RecordingPatches patches = new RecordingPatches();
   private final IncidentJournal journal = new IncidentJournal();
   private final Supplier<List<PolicySource>> activePolicies;
   private final MemberClient member;
@@ -213,13 +216,16 @@ public final class TimelineRecorder implements AutoCloseable {
   private void poll() throws InterruptedException {
     try {
       if (!(member.await(
-              new Command.GetRecording(term, lastStep, /* fencingOnly= */ true),
+              new Command.GetRecording(
+                  term, lastStep, /* fencingOnly= */ true, /* patches= */ true),
               RESPONSE_TIMEOUT_MS)
-          instanceof Reply.Recorded page)) {
+          instanceof Reply.Recorded received)) {
         Thread.sleep(POLL_INTERVAL_MS);
         return;
       }
-      if (term != page.term() || !page.lines().isEmpty()) {
+      Reply.Recorded page = received.with(received.lines().stream().map(patches::expand).toList());
+      boolean eventful = !page.lines().stream().allMatch(TimelineRecorder::isUnreadUpdate);
+      if (term != page.term() || eventful) {
         idleReported = false;
         askedMs = 0;
       }
@@ -240,11 +246,11 @@ public final class TimelineRecorder implements AutoCloseable {
       }
       contactMs = clock.nowMs();
       journal.take(page);
-      changedSinceCheckpoint |= !page.lines().isEmpty();
+      changedSinceCheckpoint |= eventful;
       if (page.completeMs() > 0) {
         checkpointIfDue();
       }
-      if (page.lines().isEmpty()) {
+      if (page.lines().isEmpty() || (!eventful && page.completeMs() > 0)) {
         if (page.settled() && journal.needsSnapshot(page.completeMs())) {
           snapshot(page.completeMs());
         }
@@ -263,8 +269,16 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
+  /** Some agents update attributes all the time, which adds nothing to the timeline. */
+  private static boolean isUnreadUpdate(Recording line) {
+    return line instanceof Recording.StepTaken step
+        && step.decisions().isEmpty()
+        && step.events().stream()
+            .allMatch(event -> event instanceof Event.AttributeChanged change && change.unread());
+  }
+
   /** Keeps the state of the idle cluster, from which the next incident can be replayed. */
-  private void snapshot(long leaderMs) throws IOException {
+  private void snapshot(long leaderMs) {
     if (member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state
         && state.settled()
         && state.cib() != null) {

@@ -145,6 +145,56 @@ class SurvivalRunnerTest {
     assertTrue(isAnalyzedAgainAfter(() -> cib.set("execution-date", "1795000900")));
   }
 
+  private Element runWeb(String agent, String meta) throws CibException {
+    configure(
+        """
+        <resources><primitive id="web" class="ocf" type="%s">
+          <instance_attributes id="i"><nvpair id="p" name="device" value="1"/></instance_attributes>
+          <meta_attributes id="m"><nvpair id="o" name="%s" value="3"/></meta_attributes>
+        </primitive></resources>
+        """
+            .formatted(agent, meta));
+    Element history = NodeState.of(cib, "n1").xml().add("lrm", "1").add("lrm_resource", "web");
+    return history.add("lrm_rsc_op", "web_last_0").set("call-id", "1").set("exec-time", "20");
+  }
+
+  private Runnable restartWithNewParameter(Element start) {
+    return () -> {
+      cib.set("epoch", "6").descendants("nvpair").get(0).set("value", "2");
+      start.set("call-id", "3").set("op-digest", "new").set("exec-time", "90");
+    };
+  }
+
+  private Runnable recoverFrom(Element start, int exitCode) {
+    return () -> {
+      start
+          .parent()
+          .getOrCreateChild("lrm_rsc_op", "web_last_failure_0")
+          .set("operation", "monitor")
+          .set("interval", "10000")
+          .set("rc-code", "" + exitCode);
+      setAttribute("fail-count-web#monitor_10000", "" + exitCode).run();
+    };
+  }
+
+  @Test
+  void reusesTheAnalysisAfterARestartThatLeavesNoTrace() throws CibException {
+    Element start = runWeb("apache", "priority");
+    assertFalse(isAnalyzedAgainAfter(restartWithNewParameter(start)));
+    assertEquals("0.6", published.get(0).version());
+    assertFalse(isAnalyzedAgainAfter(recoverFrom(start, 7)));
+
+    assertTrue(isAnalyzedAgainAfter(recoverFrom(start, 5)));
+    assertTrue(isAnalyzedAgainAfter(() -> start.set("exec-time", "9000")));
+  }
+
+  @Test
+  void analyzesAgainAfterARestartThatCanChangeAForecast() throws CibException {
+    Element start = runWeb("Filesystem", "migration-threshold");
+    assertTrue(isAnalyzedAgainAfter(restartWithNewParameter(start)));
+    assertTrue(isAnalyzedAgainAfter(recoverFrom(start, 7)));
+  }
+
   @Test
   void assumesThatACustomPolicyReadsEverything() {
     assertTrue(isAnalyzedAgainAfter(() -> policies.add(new PolicySource("mine.drl", ""))));
@@ -177,7 +227,7 @@ class SurvivalRunnerTest {
   void publishesWhyAnAnalysisFailed() {
     decide();
     next = null;
-    cib.set("epoch", "6");
+    cib.set("epoch", "6").child("configuration").add(new Element("resources"));
     decide();
     assertEquals(SurvivalVerdict.unknown("the analysis failed: out of memory"), verdict());
   }

@@ -66,10 +66,6 @@ public final class LeaderController {
   private boolean started;
   private long lastDecided;
   private long lastCompleted;
-  private @Nullable SharedConfiguration shared;
-
-  /** An unchanging copy of one revision of the controller's configuration. */
-  private record SharedConfiguration(Element source, int revision, Element copy) {}
 
   /** The most recent decision request, whether or not it has been answered. */
   private MemberOutput.@Nullable Decide request;
@@ -110,18 +106,6 @@ public final class LeaderController {
 
   public Element cib() {
     return controller.cib();
-  }
-
-  /**
-   * Returns the controller's configuration as an element that never changes, so that any thread may
-   * read it. It is copied once for each change of the configuration.
-   */
-  public Element sharedConfiguration() {
-    Element source = cib().child("configuration");
-    if (shared == null || shared.source() != source || shared.revision() != source.revision()) {
-      shared = new SharedConfiguration(source, source.revision(), source.copy());
-    }
-    return shared.copy();
   }
 
   /** Returns whether {@link #startPublishing} has been called, so that the status is complete. */
@@ -183,7 +167,7 @@ public final class LeaderController {
   public Effects step(List<Event> events) {
     Invariant.check(term.isActive(), "the controller does not run after its term", term.number());
     Invariant.check(!term.guard().isDeciding(), "the status does not change during a decision");
-    List<Event> all = withBackoff(events);
+    List<Event> all = withBackoff(events).stream().map(controller::classify).toList();
     recorder.recordStepStart(all);
     Effects effects = controller.step(all, self.wallMs());
     recorder.stepped();
@@ -298,9 +282,11 @@ public final class LeaderController {
     Optional.ofNullable(timers.get(nameOf(ControllerTimer.of(action)))).ifPresent(this::setTimer);
   }
 
-  /** Returns the timer that has expired, or empty if the controller did not set that timer. */
+  /** Returns the timer that has expired, or empty if the controller does not wait for it. */
   public Optional<ControllerTimer> handleTimer(String name) {
-    return Optional.ofNullable(timers.remove(name)).map(Effect.SetTimer::timer);
+    return Optional.ofNullable(timers.remove(name))
+        .map(Effect.SetTimer::timer)
+        .filter(timer -> !controller.isObsolete(timer));
   }
 
   public void cancelTimers() {

@@ -10,6 +10,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.Ending;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.controller.RecordingPatches;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -47,6 +48,7 @@ public final class StreamRecorder {
 
   private final long term;
   private final Deque<Line> lines = new ArrayDeque<>();
+  private final RecordingPatches patches = new RecordingPatches();
   private final List<MadeDecision> decisions = new ArrayList<>();
   private Supplier<List<Holder>> holders = List::of;
   private List<Event> events = List.of();
@@ -59,13 +61,14 @@ public final class StreamRecorder {
   private @Nullable PolicyRecord recordedPolicies;
 
   /** A line of the recording. A step's decisions are not in {@code what}, but in the list. */
-  private record Line(long number, long atMs, Recording what, List<MadeDecision> decisions) {
-    Recording toRecording(boolean fencingOnly) {
-      return what instanceof StepTaken step
+  private record Line(
+      long number, long atMs, Recording what, Recording compact, List<MadeDecision> decisions) {
+    Recording toRecording(Command.GetRecording request) {
+      return (request.patches() ? compact : what) instanceof StepTaken step
           ? new StepTaken(
               step.atMs(),
               step.events(),
-              decisions.stream().map(each -> each.toRecording(fencingOnly)).toList(),
+              decisions.stream().map(each -> each.toRecording(request.fencingOnly())).toList(),
               step.ending(),
               step.disabledPolicies())
           : what;
@@ -203,7 +206,7 @@ public final class StreamRecorder {
   }
 
   private void add(Recording what, List<MadeDecision> made) {
-    lines.add(new Line(++last, self.wallMs(), what, List.copyOf(made)));
+    lines.add(new Line(++last, self.wallMs(), what, patches.compact(what), List.copyOf(made)));
     while (lines.size() > MAX_LINES || lines.peek().atMs() < self.wallMs() - RETENTION_MS) {
       lines.remove();
     }
@@ -225,7 +228,7 @@ public final class StreamRecorder {
       }
       from = segmentStart - 1;
     }
-    return page(from, request.fencingOnly(), settled);
+    return page(from, request, settled);
   }
 
   private boolean isRetained(long number) {
@@ -241,7 +244,7 @@ public final class StreamRecorder {
     }
   }
 
-  private Reply.Recorded page(long after, boolean fencingOnly, boolean settled) {
+  private Reply.Recorded page(long after, Command.GetRecording request, boolean settled) {
     List<Recording> page = new ArrayList<>();
     long to = after;
     int decisionCount = 0;
@@ -249,7 +252,7 @@ public final class StreamRecorder {
       if (line.number() > after
           && page.size() < MAX_PAGE_LINES
           && decisionCount < MAX_PAGE_DECISIONS) {
-        page.add(line.toRecording(fencingOnly));
+        page.add(line.toRecording(request));
         to = line.number();
         decisionCount +=
             line.what() instanceof StepTaken ? line.decisions().size() : MAX_PAGE_DECISIONS;

@@ -138,6 +138,11 @@ public final class ExclusionGuard {
     }
   }
 
+  /** Forgets the stopped instances that are deleted, and so will not be restarted. */
+  public void forgetDeleted(Predicate<String> isConfigured) {
+    restartable.keySet().removeIf(each -> !isHeld(each) && !isConfigured.test(each.resource()));
+  }
+
   /** Records a node's next report. */
   public void recordReport(String node, Report report) {
     Entry known = nodes.get(node);

@@ -101,7 +101,7 @@ public final class ReplicationProgress {
     Replicate copy = newest;
     disk.store(
         copy.cibTerm(),
-        copy.cib(),
+        copy.requireCib(),
         problem -> localAcknowledgement |= recordWrite(self.name(), copy.number(), problem));
   }
 
@@ -161,7 +161,7 @@ public final class ReplicationProgress {
    * @param stored the configuration version on the follower's disk
    */
   public void sendCibIfStale(String node, ConfigurationVersion stored) {
-    MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
+    MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.requireCib());
     if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {
       snapshots.resendCib(node, newest);
     }
