@@ -153,14 +153,18 @@ public final class Scheduler {
 
   private static Decision plan(
       Cluster cluster, ScoreListener scores, Function<Cluster, TransitionGraph> graphBuilder) {
-    MoveLimits.apply(cluster, preparation -> trial(cluster, preparation));
+    MoveLimits.apply(cluster, preparation -> trial(cluster, preparation), Scheduler::planActions);
     ConfigurationChanges changes = place(cluster, scores);
     changes.checkDeferred();
+    planActions(cluster);
+    PlanFinalizer.apply(cluster);
+    return new Decision(cluster, graphBuilder.apply(cluster), TransitionSummary.of(cluster));
+  }
+
+  private static void planActions(Cluster cluster) {
     ResourceActions.create(cluster);
     RemoteConnections.order(cluster);
     FencingActions.schedule(cluster);
     OrderingFixpoint.apply(cluster);
-    PlanFinalizer.apply(cluster);
-    return new Decision(cluster, graphBuilder.apply(cluster), TransitionSummary.of(cluster));
   }
 }

@@ -197,4 +197,25 @@ class MoveLimitTest {
         BETTER + ", expect: {promoted: {db: n3}}",
         "node-lost: n3, expect: {promoted: {db: n2}}");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "standby: n3, ''",
+    "standby: n3, meta allow-migrate=true",
+    "'attribute: {node: n2, name: better, value: 1}', ''"
+  })
+  void blockedMoveTakesNoTurn(String event, String meta) throws Exception {
+    String resources =
+        guest("a", meta)
+            + guest("b", "")
+            + guest("c", "")
+            + guest("d", "")
+            + "order a-first Mandatory: a d\n";
+    passes(
+        directory,
+        resources,
+        limit(1, ""),
+        "unmanage: d",
+        event + ", expect: {order: [stop b on n3, start b, stop c on n3, start c]}");
+  }
 }

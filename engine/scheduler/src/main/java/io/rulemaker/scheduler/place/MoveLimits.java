@@ -53,6 +53,9 @@ public final class MoveLimits {
   /** How many instances of each clone may move in this decision. */
   private final Map<String, Long> permittedInstances = new HashMap<>();
 
+  /** The resources and instances whose move is blocked. They take no turn. */
+  private final Set<String> blocked = new HashSet<>();
+
   private final Cluster cluster;
 
   private MoveLimits(Cluster cluster) {
@@ -80,19 +83,28 @@ public final class MoveLimits {
    * Holds back the resources that may not move yet. Call before the constraints are read.
    *
    * @param trial observes the same CIB again, prepares the result, and assigns its resources
+   * @param planActions creates and orders the actions of a trial
    */
-  public static void apply(Cluster cluster, Function<Consumer<Cluster>, Cluster> trial) {
+  public static void apply(
+      Cluster cluster, Function<Consumer<Cluster>, Cluster> trial, Consumer<Cluster> planActions) {
     // Without quorum, resources must be free to stop.
     if (exist(cluster) && cluster.quorate) {
-      new MoveLimits(cluster).postpone(trial);
+      new MoveLimits(cluster).postpone(trial, planActions);
     }
   }
 
-  private void postpone(Function<Consumer<Cluster>, Cluster> trial) {
-    PlannedMoves wanted = new PlannedMoves(trial.apply(unchanged -> {}));
+  private void postpone(Function<Consumer<Cluster>, Cluster> trial, Consumer<Cluster> planActions) {
+    Cluster unlimited = trial.apply(unchanged -> {});
+    PlannedMoves wanted = new PlannedMoves(unlimited);
     List<Set<String>> waiting = new ArrayList<>(wanted.units());
     waiting.removeIf(unit -> limits.values().stream().allMatch(m -> disjoint(m.keySet(), unit)));
+    if (!waiting.isEmpty()) {
+      planActions.accept(unlimited);
+      wanted.findBlocked(unlimited);
+      blocked.addAll(wanted.blocked);
+    }
     Set<String> released = new HashSet<>(wanted.underWay);
+    waiting.stream().filter(blocked::containsAll).forEach(released::addAll);
     for (Set<String> unit : waiting) {
       if (!disjoint(unit, wanted.underWay)
           || !disjoint(unit, wanted.mandated)
@@ -140,7 +152,7 @@ public final class MoveLimits {
   /** Counts the moves under a limit that are running or permitted. */
   private long running(Limit limit, Set<String> released) {
     return released.stream()
-        .filter(members(limit)::containsKey)
+        .filter(id -> members(limit).containsKey(id) && !blocked.contains(id))
         .mapToLong(id -> permittedInstances.getOrDefault(id, 1L))
         .sum();
   }
@@ -164,7 +176,10 @@ public final class MoveLimits {
     }
     permittedInstances.put(id, Math.max(1, Math.min(permitted, instances.size())));
     List<String> held =
-        instances.stream().filter(each -> !wanted.underWay.contains(each)).skip(permitted).toList();
+        instances.stream()
+            .filter(each -> !wanted.underWay.contains(each) && !blocked.contains(each))
+            .skip(permitted)
+            .toList();
     limits.forEach(
         (limit, members) -> {
           Derivation rule = members.get(id);

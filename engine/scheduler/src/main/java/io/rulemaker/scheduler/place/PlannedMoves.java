@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.place;
 
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Clone;
@@ -22,12 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What an assignment does to the top-level resources of a cluster, which are given by ID. */
 @NullMarked
 final class PlannedMoves {
   private static final int MANDATORY = Kind.FORCE | Kind.NEED | Kind.NEED_PROMOTED | Kind.BLOCK;
+
+  private static final Set<Task> STEPS =
+      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   /** The resources that change their nodes or their primary, in the order of the assignment. */
   final Set<String> moving = new LinkedHashSet<>();
@@ -43,6 +49,12 @@ final class PlannedMoves {
 
   /** The IDs of the instances that change their node, by clone. */
   final Map<String, List<String>> movingInstances = new HashMap<>();
+
+  /** The resources and instances that have no runnable action; see {@link #findBlocked}. */
+  final Set<String> blocked = new HashSet<>();
+
+  /** The primitives that make each entry of {@link #underWay} true. */
+  private final Map<String, List<Primitive>> begun = new HashMap<>();
 
   private final Map<String, Set<String>> prerequisites = new HashMap<>();
 
@@ -90,14 +102,49 @@ final class PlannedMoves {
       impaired.add(top.id);
     }
     if (primaries.isEmpty() && !nextPrimaries.isEmpty()) {
-      underWay.add(top.id);
+      parts.stream()
+          .filter(part -> part.nextRole() == Role.PROMOTED)
+          .forEach(part -> begin(top.id, part));
     }
     for (Primitive part : parts) {
       if (isUnderWay(part, stops)) {
-        underWay.add(top.id);
-        underWay.add(part.parent instanceof Group instance ? instance.id : part.id);
+        begin(top.id, part);
+        begin(part.parent instanceof Group instance ? instance.id : part.id, part);
       }
     }
+  }
+
+  private void begin(String id, Primitive part) {
+    underWay.add(id);
+    begun.computeIfAbsent(id, unused -> new ArrayList<>()).add(part);
+  }
+
+  /** Finds the moves that cannot begin or continue, once the cluster's actions are ordered. */
+  void findBlocked(Cluster planned) {
+    underWay.removeIf(
+        id -> begun.getOrDefault(id, List.of()).stream().noneMatch(PlannedMoves::advances));
+    for (Resource top : planned.resources) {
+      Stream.concat(Stream.of(top), top.children().stream())
+          .filter(each -> each.primitives().stream().noneMatch(PlannedMoves::advances))
+          .forEach(each -> blocked.add(each.id));
+    }
+  }
+
+  private static boolean advances(Primitive part) {
+    return isBusy(part)
+        || part.plan.actions.stream()
+            .anyMatch(
+                action ->
+                    action.required()
+                        && action.runnable()
+                        && !action.pseudo()
+                        && STEPS.contains(action.task()));
+  }
+
+  private static boolean isBusy(Primitive part) {
+    Task pending = part.seen.pendingTask();
+    return part.seen.startPending()
+        || (pending != null && pending != Task.MONITOR && pending != Task.NOTIFY);
   }
 
   private static boolean changesNode(Primitive part) {
@@ -106,15 +153,13 @@ final class PlannedMoves {
   }
 
   private static boolean isUnderWay(Primitive part, InterruptedStops stops) {
-    Task pending = part.seen.pendingTask();
     boolean recovers =
         part.hasFailed()
             && part.isManaged()
             && !part.isBlocked()
             && part.placement.assigned() != null;
     return recovers
-        || part.seen.startPending()
-        || (pending != null && pending != Task.MONITOR && pending != Task.NOTIFY)
+        || isBusy(part)
         || part.migrationTarget() != null
         || !part.seen.danglingSources.isEmpty()
         || (!part.seen.active() && part.placement.assigned() != null && stops.claim(part) != null);
@@ -155,14 +200,9 @@ final class PlannedMoves {
 
   /** Returns some resources and all that they need, directly or not. */
   Set<String> withPrerequisites(Set<String> resources) {
-    List<String> open = new ArrayList<>(resources);
-    Set<String> reached = new HashSet<>(resources);
-    while (!open.isEmpty()) {
-      prerequisites.getOrDefault(open.remove(open.size() - 1), Set.of()).stream()
-          .filter(reached::add)
-          .forEach(open::add);
-    }
-    return reached;
+    return Sets.newHashSet(
+        Traverser.<String>forGraph(id -> prerequisites.getOrDefault(id, Set.of()))
+            .breadthFirst(resources));
   }
 
   /** Divides the moving resources into those that can only move together. */
