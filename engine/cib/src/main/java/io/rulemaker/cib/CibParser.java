@@ -4,6 +4,7 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UnsupportedEncodingException;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import javax.xml.parsers.ParserConfigurationException;
@@ -36,6 +37,7 @@ final class CibParser extends DefaultHandler2 {
   private Locator position = new LocatorImpl();
   private @Nullable Element root;
   private @Nullable Element open;
+  private String initialEncoding = "";
   private int depth;
   private int elements;
 
@@ -89,6 +91,18 @@ final class CibParser extends DefaultHandler2 {
   @Override
   public void setDocumentLocator(Locator locator) {
     position = locator;
+  }
+
+  @Override
+  public void startDocument() {
+    initialEncoding = encoding();
+  }
+
+  /** Returns the parser's encoding, which follows the first bytes and then the declaration. */
+  private String encoding() {
+    return position instanceof Locator2 document
+        ? Objects.requireNonNullElse(document.getEncoding(), "")
+        : "";
   }
 
   @Override
@@ -175,6 +189,15 @@ final class CibParser extends DefaultHandler2 {
   }
 
   private CibException malformed(SAXParseException e) {
+    String declared = encoding().toUpperCase(Locale.ROOT);
+    if (root == null
+        && !declared.isEmpty()
+        && initialEncoding.startsWith("UTF-16") != declared.startsWith("UTF-16")) {
+      return new CibException(
+          "%s: the file is saved as %s, but its XML declaration specifies %s; save it as UTF-8, and declare encoding=\"UTF-8\""
+              .formatted(name, initialEncoding, declared),
+          e);
+    }
     String problem =
         e.getException() instanceof CharConversionException
             ? "invalid bytes for the document's encoding; save the file as UTF-8, or name its"
