@@ -3,6 +3,8 @@ package io.rulemaker.rules;
 import io.rulemaker.rules.compiler.PolicyCompiler;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Thrown when a custom policy is invalid. Each problem is reported on one line, in the format
@@ -13,15 +15,23 @@ public final class PolicyException extends Exception {
 
   private final transient List<String> problems;
 
+  private final transient List<String> warnings;
+
   PolicyException(List<String> problems) {
+    this(problems, List.of());
+  }
+
+  PolicyException(List<String> problems, List<String> warnings) {
     super(String.join(System.lineSeparator(), problems));
     this.problems = List.copyOf(problems);
+    this.warnings = List.copyOf(warnings);
   }
 
   /** Creates an exception whose message names no file, because no policy is at fault. */
   PolicyException(PolicyCompiler.Unavailable cause) {
     super(cause.getMessage(), cause);
     this.problems = List.of(cause.getMessage());
+    this.warnings = List.of();
   }
 
   /** Returns whether the compiler itself failed, in which case a retry may succeed. */
@@ -41,5 +51,10 @@ public final class PolicyException extends Exception {
   /** Returns the problems, ordered by file and line. */
   public List<String> problems() {
     return problems;
+  }
+
+  /** Returns the problems and then the warnings, one per line, for the author of the policies. */
+  public String report() {
+    return Stream.concat(problems.stream(), warnings.stream()).collect(Collectors.joining("\n"));
   }
 }

@@ -110,9 +110,29 @@ public final class UserPolicies {
     problems.addAll(PolicySetChecker.problems(summaries));
 
     if (!problems.isEmpty()) {
-      throw new PolicyException(problems);
+      throw new PolicyException(problems, warningsBesideErrors(files, artifacts));
     }
     return new UserPolicies(files, policies);
+  }
+
+  private static List<String> warningsBesideErrors(
+      List<PolicySource> files, List<PolicyArtifact> artifacts) {
+    List<String> warnings = new ArrayList<>();
+    List<String> invalid = new ArrayList<>();
+    Map<String, PolicySummary> summaries = new LinkedHashMap<>();
+    for (int i = 0; i < files.size(); i++) {
+      PolicySource source = files.get(i);
+      PolicyArtifact artifact = artifacts.get(i);
+      artifact.warnings().forEach(each -> warnings.add(each.in(source.file())));
+      if (!artifact.problems().isEmpty()) {
+        invalid.add(source.text());
+      }
+      if (artifact.summary() != null) {
+        summaries.put(source.file(), artifact.summary());
+      }
+    }
+    warnings.addAll(TimedConditionNames.warnings(summaries, invalid));
+    return warnings;
   }
 
   private static List<PolicyArtifact> artifacts(List<PolicySource> files) throws PolicyException {
@@ -220,6 +240,11 @@ public final class UserPolicies {
   /** Returns whether a rule is an enabled custom rule that does not override a built-in rule. */
   public boolean isSupplementary(Derivation rule) {
     return supplementary.contains(rule);
+  }
+
+  /** Returns the enabled rules' insertions. */
+  public List<PolicySummary.Conclusion> conclusions() {
+    return rules.values().stream().flatMap(rule -> rule.conclusions().stream()).toList();
   }
 
   public List<PolicySource> sources() {

@@ -13,6 +13,7 @@ import io.rulemaker.rules.relate.BlockDependent;
 import io.rulemaker.rules.relate.BlockedPrimary;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The allowed values of string arguments in conclusions, by conclusion type and parameter. */
 public final class AllowedValues {
@@ -81,6 +82,14 @@ public final class AllowedValues {
           Map.entry(
               key(Requirement.class, "requires"),
               List.of("nothing", "quorum", "fencing", "unfencing")));
+
+  /** The parameters of conclusions that must be 0 or more. */
+  public static final Set<String> NON_NEGATIVE =
+      Set.of(
+          "FailureLimit.threshold",
+          "CapacityDemand.amount",
+          "MoveLimit.moves",
+          "MoveLimit.periodSeconds");
 
   private AllowedValues() {}
 

@@ -36,7 +36,7 @@ record CallChecker(
   }
 
   private Type unknownResult() {
-    arguments.forEach(expressions::type);
+    arguments.forEach(expressions::operand);
     return Type.UNKNOWN;
   }
 
@@ -244,7 +244,7 @@ record CallChecker(
 
   /** Requires that the arguments fit the parameter types of at least one signature. */
   private void checkArguments(String callee, List<List<Type>> signatures) {
-    List<Type> given = arguments.stream().map(expressions::type).toList();
+    List<Type> given = arguments.stream().map(expressions::operand).toList();
     Mistake first = null;
     for (List<Type> parameters : signatures) {
       if (parameters.size() == given.size()) {

@@ -8,8 +8,6 @@ import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
 import io.rulemaker.rules.check.Type.Kind;
-import io.rulemaker.rules.demand.CapacityDemand;
-import io.rulemaker.rules.demand.FailureLimit;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -50,6 +48,9 @@ final class ConclusionChecker {
       throw CallChecker.notDeterministic(creation, name);
     }
     Names names = expressions.rule().names;
+    if (!name.contains(".") && names.find(name) == null) {
+      creation.getArguments().forEach(expressions::operand);
+    }
     Type type =
         name.contains(".")
             ? names.type(name)
@@ -67,9 +68,10 @@ final class ConclusionChecker {
         && declared.isClosed()
         && !values.isEmpty()
         && values.size() != declared.keyCount()) {
+      values.forEach(expressions::operand);
       throw wrongCount(creation, values, name, signature(name, type.fields()));
     } else {
-      values.forEach(expressions::type);
+      values.forEach(expressions::operand);
     }
     return type;
   }
@@ -97,13 +99,14 @@ final class ConclusionChecker {
                           each instanceof Method ? type.name() + "." + each.getName() : type.name(),
                           parameters(each).keySet()))
               .collect(Collectors.joining(" or "));
+      values.forEach(expressions::operand);
       throw wrongCount(call, values, type.name(), signatures);
     }
     if (fitting.size() == 1) {
       new ConclusionChecker(expressions.rule(), call, type, parameters(fitting.get(0)))
           .check(expressions, values);
     } else {
-      values.forEach(expressions::type);
+      values.forEach(expressions::operand);
     }
     return type;
   }
@@ -165,11 +168,11 @@ final class ConclusionChecker {
     for (String name : parameters.keySet()) {
       Expression value = values.get(arguments.size());
       arguments.put(name, value);
-      given.put(name, expressions.type(value));
+      given.put(name, expressions.operand(value));
     }
     call.setData(ARGUMENTS, arguments);
     checkSwappedNames(given);
-    given.forEach(this::checkArgument);
+    given.forEach((name, actual) -> rule.attempt(() -> "", () -> checkArgument(name, actual)));
     Expression first = arguments.getOrDefault("first", arguments.get("dependent"));
     Expression other = arguments.getOrDefault("then", arguments.get("primary"));
     if (type.declared() == null
@@ -279,7 +282,7 @@ final class ConclusionChecker {
 
   private void checkNumber(String name, BigDecimal number, Expression place) {
     if (number.signum() < 0
-        && (type.raw() == FailureLimit.class || type.raw() == CapacityDemand.class)) {
+        && AllowedValues.NON_NEGATIVE.contains(AllowedValues.key(type.raw(), name))) {
       throw mistake(
           place,
           "the %s of '%s' must not be negative, but is %s; use 0 or more",

@@ -49,6 +49,12 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     return type;
   }
 
+  /** Like {@link #type}, but records an error, so that the other operands are still checked. */
+  Type operand(Expression expression) {
+    rule.attempt(() -> source(expression), () -> type(expression));
+    return Expressions.type(expression);
+  }
+
   /** Checks an expression that must be true or false. */
   Type condition(Expression expression) {
     Type type = type(expression);
@@ -94,9 +100,9 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
           ? condition(unary.getExpression())
           : number(unary.getExpression(), unary.getOperator().asString());
     } else if (expression instanceof ConditionalExpr choice) {
-      condition(choice.getCondition());
-      Type first = type(choice.getThenExpr());
-      Type second = type(choice.getElseExpr());
+      rule.attempt(() -> source(choice.getCondition()), () -> condition(choice.getCondition()));
+      Type first = operand(choice.getThenExpr());
+      Type second = operand(choice.getElseExpr());
       return first.equals(second)
           ? first
           : first.is(Kind.TEXT) && second.is(Kind.TEXT) ? Type.TEXT : Type.UNKNOWN;
@@ -126,7 +132,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
   /** Checks the expressions inside a syntax node, and defines the variables that it declares. */
   void parts(Node node) {
     if (node instanceof VariableDeclarator variable) {
-      Type initial = variable.getInitializer().map(this::type).orElse(Type.UNKNOWN);
+      Type initial = variable.getInitializer().map(this::operand).orElse(Type.UNKNOWN);
       String type = variable.getTypeAsString();
       scope.put(
           variable.getNameAsString(),
@@ -162,7 +168,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     children.sort(Comparator.comparingInt(child -> ParsedPolicy.span(child).start()));
     for (Node child : children) {
       if (child instanceof Expression expression) {
-        type(expression);
+        operand(expression);
       } else {
         parts(child);
       }
@@ -324,8 +330,8 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
       }
       return Type.BOOLEAN;
     }
-    Type left = type(binary.getLeft());
-    Type right = type(binary.getRight());
+    Type left = operand(binary.getLeft());
+    Type right = operand(binary.getRight());
     if (operator.equals("+") && (left.is(Kind.TEXT) || right.is(Kind.TEXT))) {
       Concatenations.check(this, binary);
       return Type.TEXT;

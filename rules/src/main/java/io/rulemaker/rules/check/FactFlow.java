@@ -3,6 +3,8 @@ package io.rulemaker.rules.check;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import io.rulemaker.rules.check.RuleAnalysis.Insertion;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
 import io.rulemaker.rules.check.Type.Kind;
@@ -78,13 +80,10 @@ final class FactFlow {
 
   /** Returns the vocabulary types that patterns match directly or through declared types. */
   Set<String> dependencies(List<Match> matches) {
-    Set<String> known = types(matches);
-    List<String> open = new ArrayList<>(known);
-    while (!open.isEmpty()) {
-      inputs.getOrDefault(open.remove(open.size() - 1), Set.of()).stream()
-          .filter(known::add)
-          .forEach(open::add);
-    }
+    Set<String> known =
+        Sets.newTreeSet(
+            Traverser.<String>forGraph(type -> inputs.getOrDefault(type, Set.of()))
+                .breadthFirst(types(matches)));
     known.removeAll(names.declared().keySet());
     return known;
   }

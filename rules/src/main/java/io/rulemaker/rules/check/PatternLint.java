@@ -56,6 +56,7 @@ record PatternLint(RuleAnalysis rule, Match match) {
       lint.checkAgent(later);
       comparisons.subList(0, i).forEach(earlier -> lint.checkPair(earlier, later));
     }
+    DateLint.check(rule, match, comparisons);
     lint.checkNegations();
     lint.checkWindows();
     lint.checkPartialNames();

@@ -1,13 +1,16 @@
 package io.rulemaker.rules.check;
 
+import io.rulemaker.rules.check.PolicySummary.ComparedValue;
 import io.rulemaker.rules.check.PolicySummary.Reference;
 import io.rulemaker.rules.check.PolicySummary.Rule;
 import io.rulemaker.rules.check.RuleAnalysis.Insertion;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
+import io.rulemaker.rules.check.RuleBlocks.Block;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.drools.drl.ast.descr.FunctionDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
@@ -25,7 +29,10 @@ public final class PolicyChecker {
   private static final String DEFAULT_PACKAGE = "policies";
 
   /** Each syntax error makes the checker parse the file again. */
-  private static final int MAX_SYNTAX_ERRORS = 5;
+  private static final int MAX_SYNTAX_ERRORS = 100;
+
+  /** Bounds the time that a large file with many syntax errors takes. */
+  private static final int MAX_PARSED_CHARACTERS = 4_000_000;
 
   private final SourceText source;
   private final PackageDescr file;
@@ -39,6 +46,13 @@ public final class PolicyChecker {
   /** The rules without errors, in file order. Disabled rules have an empty analysis. */
   private final Map<RuleDescr, RuleAnalysis> rules = new LinkedHashMap<>();
 
+  /** The rules that have errors, as far as they could be analyzed. */
+  private final Map<RuleDescr, RuleAnalysis> invalid = new LinkedHashMap<>();
+
+  /** The rules that were removed because of their syntax errors. */
+  private final List<Block> removed = new ArrayList<>();
+
+  private final Set<ComparedValue> values = new LinkedHashSet<>();
   private final List<RuleAnalysis> analyses = new ArrayList<>();
 
   /** The names in all rules, including the invalid ones. */
@@ -57,37 +71,55 @@ public final class PolicyChecker {
    * @param builtInTexts the texts of all built-in policies
    */
   public static CheckedPolicy check(String text, Collection<String> builtInTexts) {
-    return check(text, builtInTexts, List.of());
-  }
-
-  /** Checks a text from which the rules with the given syntax errors have been removed. */
-  private static CheckedPolicy check(
-      String text, Collection<String> builtInTexts, List<Diagnostic> syntaxErrors) {
-    Mistake fatal;
-    try {
-      SourceText source = new SourceText(BuiltInPackage.withCurrentFactNames(text));
-      ParsedPolicy parsed = PolicyParser.parse(source);
-      BuiltInPackage builtIn = new BuiltInPackage(parsed.descriptor().getName(), builtInTexts);
-      PolicyChecker checker = new PolicyChecker(source, parsed, builtIn);
-      checker.problems.addAll(syntaxErrors);
-      PolicySummary summary = checker.check();
-      return new CheckedPolicy(
-          sorted(checker.problems),
-          sorted(checker.warnings),
-          syntaxErrors.isEmpty() ? Optional.of(parsed) : Optional.empty(),
-          summary);
-    } catch (Mistake mistake) {
-      fatal = mistake;
-    } catch (StackOverflowError e) {
-      fatal = new Mistake(1, "an expression is too long or nested too deeply; simplify it");
+    List<Diagnostic> errors = new ArrayList<>();
+    List<Block> removed = new ArrayList<>();
+    String rest = text;
+    for (long parsed = 0; ; parsed += rest.length()) {
+      Diagnostic fatal;
+      try {
+        SourceText source = new SourceText(BuiltInPackage.withCurrentFactNames(rest));
+        ParsedPolicy policy = PolicyParser.parse(source);
+        // The remaining rules may use a removed query, function or type.
+        if (!removed.stream().allMatch(Block::isRule)) {
+          break;
+        }
+        BuiltInPackage builtIn = new BuiltInPackage(policy.descriptor().getName(), builtInTexts);
+        PolicyChecker checker = new PolicyChecker(source, policy, builtIn);
+        checker.problems.addAll(errors);
+        checker.removed.addAll(removed);
+        PolicySummary summary = checker.check();
+        return new CheckedPolicy(
+            sorted(checker.problems),
+            sorted(checker.warnings),
+            errors.isEmpty() ? Optional.of(policy) : Optional.empty(),
+            summary);
+      } catch (Mistake mistake) {
+        fatal = mistake.diagnostic();
+      } catch (StackOverflowError e) {
+        fatal = new Diagnostic(1, "an expression is too long or nested too deeply; simplify it");
+      }
+      if (errors.contains(fatal)) {
+        break;
+      }
+      errors.add(fatal);
+      Optional<Block> block =
+          rest.length() > SourceText.MAX_LENGTH
+              ? Optional.empty()
+              : RuleBlocks.around(rest, fatal.line());
+      if (block.isEmpty()) {
+        break;
+      }
+      if (errors.size() >= MAX_SYNTAX_ERRORS || parsed > MAX_PARSED_CHARACTERS) {
+        errors.add(
+            new Diagnostic(
+                fatal.line(), "too many syntax errors; correct them, and check the file again"));
+        break;
+      }
+      removed.add(block.get());
+      rest = block.get().rest();
     }
-    List<Diagnostic> errors = new ArrayList<>(syntaxErrors);
-    errors.add(fatal.diagnostic());
-    Optional<String> rest = RuleBlocks.without(text, fatal.diagnostic().line());
-    if (rest.isPresent() && errors.size() < MAX_SYNTAX_ERRORS) {
-      return check(rest.get(), builtInTexts, errors);
-    }
-    PolicySummary empty = new PolicySummary(DEFAULT_PACKAGE, Set.of(), List.of(), List.of());
+    PolicySummary empty =
+        new PolicySummary(DEFAULT_PACKAGE, Set.of(), List.of(), List.of(), List.of());
     return new CheckedPolicy(sorted(errors), List.of(), Optional.empty(), empty);
   }
 
@@ -171,7 +203,25 @@ public final class PolicyChecker {
     analyses.add(analysis);
   }
 
+  /** Returns whether a rule inherits its conditions from one that has a syntax error. */
+  private boolean extendsRemovedRule(RuleDescr rule) {
+    RuleDescr oldest = rule;
+    Set<String> seen = new HashSet<>();
+    while (names.rules().containsKey(oldest.getParentName()) && seen.add(oldest.getName())) {
+      oldest = names.rules().get(oldest.getParentName());
+    }
+    if (!oldest.hasParent()) {
+      return false;
+    }
+    Pattern header =
+        Pattern.compile("\\s*rule\\s+[\"']?" + Pattern.quote(oldest.getParentName()) + "[\"'\\s]");
+    return removed.stream().anyMatch(block -> header.matcher(block.text()).lookingAt());
+  }
+
   private void analyze(RuleDescr rule) {
+    if (!removed.isEmpty() && extendsRemovedRule(rule)) {
+      return;
+    }
     RuleAnalysis analysis =
         new RuleAnalysis(names, (rule.isQuery() ? "query '" : "rule '") + rule.getName() + "'");
     Runnable check =
@@ -182,8 +232,14 @@ public final class PolicyChecker {
     boolean valid = !Declarations.isEnabled(rule) || (attempt(check) && analysis.errors.isEmpty());
     problems.addAll(analysis.errors);
     references.addAll(analysis.references);
+    values.addAll(analysis.comparedValues());
     if (valid) {
       analyses.add(analysis);
+    } else {
+      warnings.addAll(analysis.warnings);
+      if (!rule.isQuery()) {
+        invalid.put(rule, analysis);
+      }
     }
     if (valid && !rule.isQuery()) {
       rules.put(rule, analysis);
@@ -244,13 +300,15 @@ public final class PolicyChecker {
             summaries.add(summary(rule, analysis, flow));
           }
         });
+    invalid.forEach((rule, analysis) -> summaries.add(summary(rule, analysis, flow)));
     List<Reference> byLine =
         references.stream().sorted(Comparator.comparingInt(Reference::line)).toList();
     return new PolicySummary(
         packageName(),
         new TreeSet<>(names.declared().keySet()),
         List.copyOf(summaries),
-        names.overridesBuiltIn() ? List.of() : byLine);
+        names.overridesBuiltIn() ? List.of() : byLine,
+        names.overridesBuiltIn() ? List.of() : List.copyOf(values));
   }
 
   private Rule summary(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.check;
 
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import io.rulemaker.rules.check.PolicySummary.Conclusion;
 import io.rulemaker.rules.check.PolicySummary.Rule;
 import java.util.ArrayList;
@@ -115,15 +117,8 @@ public final class PolicySetChecker {
 
   /** Returns a type and all types that can be derived from it, directly or indirectly. */
   private Set<Fact> derivable(Fact type) {
-    Set<Fact> known = new HashSet<>(Set.of(type));
-    List<Fact> open = new ArrayList<>(known);
-    while (!open.isEmpty()) {
-      for (Fact next : consequences.getOrDefault(open.remove(open.size() - 1), Set.of())) {
-        if (known.add(next)) {
-          open.add(next);
-        }
-      }
-    }
-    return known;
+    return Sets.newHashSet(
+        Traverser.<Fact>forGraph(each -> consequences.getOrDefault(each, Set.of()))
+            .breadthFirst(type));
   }
 }

@@ -13,9 +13,14 @@ import java.util.Set;
  * @param rules the rules in file order, including disabled ones. Queries and unmodified copies of
  *     built-in rules are omitted.
  * @param references the literal names of nodes, resources, attributes and so on in enabled rules
+ * @param values the literal values with which the rules compare attributes
  */
 public record PolicySummary(
-    String packageName, Set<String> declaredTypes, List<Rule> rules, List<Reference> references) {
+    String packageName,
+    Set<String> declaredTypes,
+    List<Rule> rules,
+    List<Reference> references,
+    List<ComparedValue> values) {
 
   /**
    * One rule. Its conditions include those of parent rules, called queries and named windows.
@@ -75,6 +80,9 @@ public record PolicySummary(
 
   /** A string literal that names something in a cluster. */
   public record Reference(NameKind kind, String name, int line) {}
+
+  /** A string literal that is compared with the value of a named attribute, parameter or option. */
+  public record ComparedValue(NameKind kind, String name, String value, int line) {}
 
   /** Returns whether the file overrides built-in rules rather than supplementing them. */
   public boolean overridesBuiltIn() {

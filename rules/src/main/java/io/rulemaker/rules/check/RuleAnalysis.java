@@ -3,6 +3,7 @@ package io.rulemaker.rules.check;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
+import io.rulemaker.rules.check.PolicySummary.ComparedValue;
 import io.rulemaker.rules.check.PolicySummary.Conclusion;
 import io.rulemaker.rules.check.PolicySummary.Reference;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -120,6 +122,34 @@ final class RuleAnalysis {
       }
     }
     return selections;
+  }
+
+  /** Returns the literal values of the patterns that select one attribute by name. */
+  List<ComparedValue> comparedValues() {
+    List<ComparedValue> values = new ArrayList<>();
+    for (Match match : matches) {
+      NameKind kind = NameKind.of(match.type().raw(), "name").orElse(null);
+      List<Expression> selected = operands(match, "name", Comparison::selects);
+      if (kind != null
+          && selected.size() == 1
+          && Expressions.literal(selected.get(0)) instanceof String name) {
+        for (Expression value :
+            operands(match, "value", test -> test.selects() || test.excludes())) {
+          if (Expressions.literal(value) instanceof String text) {
+            values.add(new ComparedValue(kind, name, text, ParsedPolicy.line(value)));
+          }
+        }
+      }
+    }
+    return values;
+  }
+
+  private static List<Expression> operands(
+      Match match, String field, Predicate<Comparison> filter) {
+    return match.comparisons().stream()
+        .filter(test -> source(test.left()).equals(field) && filter.test(test))
+        .flatMap(test -> test.right().stream())
+        .toList();
   }
 
   /** Adds a warning, prefixed with the subject. */

@@ -17,7 +17,7 @@ import org.drools.drl.parser.lang.DRL6Lexer;
 /** The text of a policy file, and its tokens according to Drools' lexer. */
 final class SourceText {
   /** The maximum file length in characters, which bounds parsing time. */
-  private static final int MAX_LENGTH = 1_000_000;
+  static final int MAX_LENGTH = 1_000_000;
 
   /** The maximum depth of parentheses. Each level triples the time that Drools takes to parse. */
   private static final int MAX_NESTING = 10;

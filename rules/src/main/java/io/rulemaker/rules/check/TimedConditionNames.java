@@ -7,16 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the names that connect a {@code TimedCondition} with its {@code ConditionAge}. */
 @NullMarked
 public final class TimedConditionNames {
+  private static final Pattern FIRST_ARGUMENT =
+      Pattern.compile("[A-Z]\\w{0,99}+\\s*+\\(\\s*+[\"']([^\"'\n]*+)");
+  private static final Pattern COMPUTED =
+      Pattern.compile("TimedCondition\\s*+\\(\\s*+(?!([\"'])[^\"'\n]*+\\1\\s*+[,)])");
+
   /** The first file that concludes each condition, by name. */
   private final Map<String, String> files = new TreeMap<>();
 
   private final List<String> warnings = new ArrayList<>();
   private boolean hasComputedName;
+
+  /** The names that a rule with errors may be meant to conclude. */
+  private final Set<String> doubtful = new TreeSet<>();
 
   private TimedConditionNames() {}
 
@@ -26,7 +36,17 @@ public final class TimedConditionNames {
    * @param policies the summary of each file, by file name
    */
   public static List<String> warnings(Map<String, PolicySummary> policies) {
+    return warnings(policies, List.of());
+  }
+
+  /** Returns the warnings if some files, whose texts are given, have incomplete summaries. */
+  public static List<String> warnings(
+      Map<String, PolicySummary> policies, List<String> invalidTexts) {
     TimedConditionNames names = new TimedConditionNames();
+    for (String text : invalidTexts) {
+      FIRST_ARGUMENT.matcher(text).results().forEach(each -> names.doubtful.add(each.group(1)));
+      names.hasComputedName |= COMPUTED.matcher(text).find();
+    }
     policies.forEach(
         (file, policy) -> policy.enabledRules().forEach(rule -> names.add(file, rule)));
     policies.forEach(
@@ -53,7 +73,7 @@ public final class TimedConditionNames {
 
   private void checkAges(String file, Rule rule) {
     for (String name : rule.selects().getOrDefault("ConditionAge.name", Set.of())) {
-      if (!hasComputedName && !files.containsKey(name)) {
+      if (!hasComputedName && !files.containsKey(name) && !doubtful.contains(name)) {
         String remedy =
             WordSuggester.proposal(name, files.keySet(), "add a rule that concludes it");
         warn(

@@ -214,7 +214,7 @@ public final class Vocabulary {
   }
 
   /** Returns the kind of name that a field holds: {@code node}, {@code resource} or null. */
-  static String meaning(Class<?> record, String field) {
+  public static String meaning(Class<?> record, String field) {
     if (!record.isRecord()) {
       return null;
     }

@@ -52,9 +52,14 @@ public final class DroolsCompiler implements PolicyCompiler {
   private static PolicyArtifact compile(String text) {
     try {
       CheckedPolicy checked = PolicyChecker.check(text, BuiltInSources.all().values());
-      reject(checked.problems());
+      List<Diagnostic> problems =
+          checked.problems().isEmpty()
+              ? SyntaxGuard.check(checked.parsed().orElseThrow())
+              : checked.problems();
+      if (!problems.isEmpty()) {
+        return new PolicyArtifact(problems, checked.warnings(), checked.summary(), null);
+      }
       ParsedPolicy parsed = checked.parsed().orElseThrow();
-      reject(SyntaxGuard.check(parsed));
       Program program = translate(parsed, checked.summary());
       PolicyArtifact artifact =
           new PolicyArtifact(List.of(), checked.warnings(), checked.summary(), program);

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param problems the errors that make the policy unusable
  * @param warnings the remarks about valid but suspicious rules
- * @param summary what the rules match and conclude; null if there are problems
+ * @param summary what the rules match and conclude; incomplete or null if there are problems
  * @param program the executable rules; null if there are problems
  */
 public record PolicyArtifact(

@@ -58,13 +58,6 @@ final class ConclusionValidator {
           "SymmetricOrder",
           "WaitForFencing");
 
-  private static final Set<String> NON_NEGATIVE =
-      Set.of(
-          "FailureLimit.threshold",
-          "CapacityDemand.amount",
-          "MoveLimit.moves",
-          "MoveLimit.periodSeconds");
-
   private static final Map<Class<?>, ConclusionValidator> BY_TYPE =
       Stream.concat(
               Vocabulary.CONCLUSION_TYPES.stream(),
@@ -100,7 +93,7 @@ final class ConclusionValidator {
         component.getName(),
         component.getAccessor(),
         AllowedValues.of(key, false),
-        NON_NEGATIVE.contains(key));
+        AllowedValues.NON_NEGATIVE.contains(key));
   }
 
   /**

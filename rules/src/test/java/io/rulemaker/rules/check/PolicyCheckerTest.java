@@ -199,4 +199,37 @@ class PolicyCheckerTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "Quorum() | MoveLimit( \"a\", \"s\", -1 ) | 1",
+        "Quorum() | MoveLimit( \"a\", \"s\", 1 ).withPeriodSeconds( -5 ) | 1",
+        "DecisionTime( month == 2, day == 30 ) | FencingHold( \"a\" ) | 1",
+        "DecisionTime( month in ( 4, 6 ), day > 30 ) | FencingHold( \"a\" ) | 1",
+        "DecisionTime( date == \"2027-02-29\" ) | FencingHold( \"a\" ) | 1",
+        "DecisionTime( month == 2, day == 29, weekday == 1 ) | FencingHold( \"a\" ) | 0",
+        "Quorum() | LocationScore( $a, $b, \"5\", \"\" ) | 3",
+        "Quorum() | NodeBann( $a, \"n\", \"\" ) | 2",
+        "Quorum() | FailureLimit( $a + $b, -1 ) | 3"
+      })
+  void reportsEachIndependentMistakeOfRule(String condition, String conclusion, int count) {
+    List<Diagnostic> problems =
+        check("rule r when %s then insertLogical( new %s ); end".formatted(condition, conclusion))
+            .problems();
+    assertEquals(count, problems.size(), problems::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', ' '", "'', '\n'", "rule c extends r0 when then end, '\n'"})
+  void reportsSyntaxErrorOfEveryRule(String child, String separator) {
+    StringBuilder text = new StringBuilder("\n");
+    for (int i = 0; i < 8; i++) {
+      text.append("rule r" + i + " when Running( node = 1 ) then" + separator + "end\n");
+    }
+    List<Diagnostic> problems = check(text + child).problems();
+    assertEquals(8, problems.size(), problems::toString);
+  }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that summaries follow facts through declared types, queries, parents and functions. */
 class PolicySummaryTest {
@@ -197,5 +199,14 @@ class PolicySummaryTest {
             "a.drl:1: rule 'a' may never terminate: its conclusion 'LeaveAlone' affects its own"
                 + " conditions; match configured or observed facts instead of 'NodeBan'"),
         PolicySetChecker.problems(files));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Fast, 1", "fsat, 1", "fastt, 1", "fast, 0", "last, 0", "slow, 0"})
+  void reportsValueThatOnlyResemblesConfiguredOne(String value, int warnings) {
+    ClusterNames names = new ClusterNames();
+    names.addValue(NameKind.NODE_ATTRIBUTE, "disk", "fast");
+    String rule = "rule r when NodeAttribute( name == \"disk\", value == \"%s\" ) then end";
+    assertEquals(warnings, names.check(summary(rule.formatted(value))).size());
   }
 }

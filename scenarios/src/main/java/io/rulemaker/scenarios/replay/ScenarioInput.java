@@ -59,7 +59,7 @@ public final class ScenarioInput {
     try {
       return PolicySet.of(sources);
     } catch (PolicyException e) {
-      throw new ScenarioException(String.join("\n", e.problems()), e);
+      throw new ScenarioException(e.report(), e);
     }
   }
 
@@ -79,7 +79,7 @@ public final class ScenarioInput {
               .toList();
       return PolicySource.replace(scenario.inlinePolicies(), PolicySource.read(paths));
     } catch (PolicyException e) {
-      throw new ScenarioException(String.join("\n", e.problems()), e);
+      throw new ScenarioException(e.report(), e);
     }
   }
 }

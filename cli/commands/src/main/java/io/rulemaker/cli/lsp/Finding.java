@@ -64,13 +64,11 @@ record Finding(Range range, DiagnosticSeverity severity, String message, String 
     if (errors.isEmpty()) {
       errors.addAll(SplitBrainCheck.problems(summary));
     }
-    DiagnosticSeverity severity =
-        errors.isEmpty() ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error;
     List<Diagnostic> unknown = summary == null ? List.of() : names.check(summary);
     return Stream.concat(
-            (errors.isEmpty() ? warnings : errors)
-                .stream().map(each -> locate(document, each, severity)),
-            unknown.stream().map(each -> locate(document, each, DiagnosticSeverity.Warning)))
+            errors.stream().map(each -> locate(document, each, DiagnosticSeverity.Error)),
+            Stream.concat(warnings.stream(), unknown.stream())
+                .map(each -> locate(document, each, DiagnosticSeverity.Warning)))
         .toList();
   }
 

@@ -61,7 +61,7 @@ public final class EffectivePolicies {
       return PolicySet.builtIn()
           .with(UserPolicies.compile(PolicySource.replace(active, read(files))));
     } catch (PolicyException e) {
-      throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
+      throw INVALID_CONFIGURATION.exception(e, "%s", e.report());
     }
   }
 
@@ -70,7 +70,7 @@ public final class EffectivePolicies {
     try {
       return PolicySource.read(files);
     } catch (PolicyException e) {
-      throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
+      throw INVALID_CONFIGURATION.exception(e, "%s", e.report());
     }
   }
 
@@ -79,8 +79,10 @@ public final class EffectivePolicies {
    * EndangersData} annotation.
    */
   public static PolicySet requireAnnotations(PolicySet policies) {
-    List<String> problems = policies.user().map(UserPolicies::missingAnnotations).orElse(List.of());
+    List<String> problems =
+        new ArrayList<>(policies.user().map(UserPolicies::missingAnnotations).orElse(List.of()));
     if (!problems.isEmpty()) {
+      policies.user().ifPresent(user -> problems.addAll(user.warnings()));
       throw INVALID_CONFIGURATION.exception("%s", String.join("\n", problems));
     }
     return policies;

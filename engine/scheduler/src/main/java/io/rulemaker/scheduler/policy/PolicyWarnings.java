@@ -70,7 +70,10 @@ public final class PolicyWarnings {
   }
 
   private static void addPairs(ClusterNames names, NameKind kind, Element block) {
-    block.children("nvpair").forEach(pair -> addValue(names, kind, pair, "name"));
+    for (Element pair : block.children("nvpair")) {
+      addValue(names, kind, pair, "name");
+      names.addValue(kind, pair.get("name", ""), pair.get("value", ""));
+    }
   }
 
   private static void addValue(ClusterNames names, NameKind kind, Element owner, String attribute) {
