@@ -6,7 +6,7 @@ import static io.rulemaker.transport.identity.Bytes.rest;
 import static io.rulemaker.transport.identity.Bytes.utf8;
 import static io.rulemaker.transport.identity.Bytes.withLength;
 
-import com.fasterxml.jackson.databind.util.LRUMap;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Longs;
 import io.rulemaker.transport.Hmac;
 import java.nio.BufferUnderflowException;
@@ -17,6 +17,7 @@ import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
@@ -37,8 +38,18 @@ public final class MessageAuthenticator {
   private static final int MAX_CACHED_SECRETS = 4_096;
 
   private final NodeIdentity identity;
-  private final LRUMap<List<Object>, SecretPair> secrets = new LRUMap<>(16, MAX_CACHED_SECRETS);
-  private final LRUMap<MacKey, Mac> macs = new LRUMap<>(16, MAX_CACHED_SECRETS);
+  private final Map<List<Object>, SecretPair> secrets =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumSize(MAX_CACHED_SECRETS)
+          .<List<Object>, SecretPair>build()
+          .asMap();
+  private final Map<MacKey, Mac> macs =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumSize(MAX_CACHED_SECRETS)
+          .<MacKey, Mac>build()
+          .asMap();
 
   /**
    * The secret for messages to one node.

@@ -2,7 +2,7 @@ package io.rulemaker.transport.kafka;
 
 import static com.google.common.primitives.Bytes.concat;
 
-import com.fasterxml.jackson.databind.util.LRUMap;
+import com.google.common.cache.CacheBuilder;
 import io.rulemaker.controller.Members;
 import io.rulemaker.transport.Hmac;
 import io.rulemaker.transport.identity.Bytes;
@@ -15,6 +15,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Cipher;
@@ -41,7 +42,12 @@ final class RecordCipher {
   private final AtomicLong lastNumber = new AtomicLong();
 
   /** The AES keys, by secret and sender instance. */
-  private final LRUMap<List<Object>, KeyedCipher> keys = new LRUMap<>(16, MAX_CACHED_KEYS);
+  private final Map<List<Object>, KeyedCipher> keys =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumSize(MAX_CACHED_KEYS)
+          .<List<Object>, KeyedCipher>build()
+          .asMap();
 
   /** Creating a cipher and expanding its key take longer than encrypting a heartbeat. */
   private record KeyedCipher(SecretKeySpec key, Cipher cipher) {

@@ -28,6 +28,7 @@ import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.yaml.YamlEditor;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.core.WitnessVote;
@@ -288,7 +289,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   /** Replaces the default quorum options with the adopted ones, and adds the other settings. */
   private static String withSettings(String yaml, AdoptionPlan plan) {
-    StringBuilder text = new StringBuilder(yaml.replaceFirst("(?m)^quorum:\n(  .*\n)*", ""));
+    StringBuilder text = new StringBuilder(new YamlEditor(yaml).remove("quorum").text());
     plan.nodeOptions().forEach((name, value) -> text.append(name + ": " + value + "\n"));
     Map<String, String> quorum = plan.former().quorum();
     text.append(quorum.isEmpty() ? "" : "quorum:\n");

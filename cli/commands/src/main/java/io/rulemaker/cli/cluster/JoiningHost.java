@@ -6,6 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.HostPort;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.yaml.YamlEditor;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
@@ -15,7 +16,6 @@ import io.rulemaker.transport.identity.KeyList;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.List;
-import java.util.regex.Matcher;
 
 /**
  * Writes the files of a host that a member has admitted.
@@ -34,17 +34,13 @@ record JoiningHost(ClusterCommand cluster, InvitedHost invited, KeyPair pair) {
     KeyList enrolled = keyList();
     String theirs = invited.welcome().text(Invitation.NODE_YAML);
     NodeConfig other = NodeConfigReader.parse(cluster.file(), theirs);
-    String own = identity(other, addresses);
+    YamlEditor yaml = new YamlEditor(theirs).remove("role").remove("address");
+    setIdentity(yaml, other, addresses);
     if (data != null && !data.equals(other.data())) {
-      theirs = theirs.replaceAll("(?m)^data:.*\\R?", "");
-      own += "\ndata: " + data;
+      yaml.put("data", data.toString());
     }
-    String yaml =
-        theirs
-            .replaceAll("(?m)^(role|address):.*\\R?", "")
-            .replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement(own));
     // The properties of a Kafka client may include passwords.
-    ClusterFiles.write(cluster.file(), yaml, other.bus() instanceof Bus.Kafka);
+    ClusterFiles.write(cluster.file(), yaml.text(), other.bus() instanceof Bus.Kafka);
     try {
       new HostKeys(cluster.config()).create(pair, enrolled);
     } catch (CommandFailure | AdminException e) {
@@ -67,23 +63,23 @@ record JoiningHost(ClusterCommand cluster, InvitedHost invited, KeyPair pair) {
     }
   }
 
-  /** Returns the lines of node.yaml that differ from those of the inviting host. */
-  private String identity(NodeConfig other, List<String> addresses) {
+  /** Sets the keys of node.yaml that differ from those of the inviting host. */
+  private void setIdentity(YamlEditor yaml, NodeConfig other, List<String> addresses) {
     Invitation.Guest guest = invited.welcome().guest();
-    String name = "node: " + guest.node();
+    yaml.put("node", guest.node());
     if (guest.isMember()) {
       // A host added to a running cluster is not yet listed in node.yaml, so it needs an address.
-      return other.members().containsKey(guest.node())
-          ? name
-          : name + "\naddress: " + ClusterFiles.addresses(guest.addresses());
+      if (!other.members().containsKey(guest.node())) {
+        yaml.put("address", ClusterFiles.addresses(guest.addresses()));
+      }
+      return;
     }
     int port = invited.welcome().port();
     List<String> detected =
         port == 0
             ? List.of()
             : List.of(new HostPort(invited.address().getHostAddress(), port).toString());
-    return "%s\nrole: %s\naddress: %s"
-        .formatted(
-            name, guest.role(), ClusterFiles.addresses(addresses == null ? detected : addresses));
+    yaml.put("role", guest.role().toString())
+        .put("address", ClusterFiles.addresses(addresses == null ? detected : addresses));
   }
 }

@@ -12,6 +12,7 @@ import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.yaml.YamlEditor;
 import io.rulemaker.membership.store.DocumentFile;
 import io.rulemaker.node.archive.ArchiveReader;
 import io.rulemaker.node.config.ClusterFiles;
@@ -29,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,7 +84,7 @@ public final class RestoreCommand implements Callable<Integer> {
     String yaml = new String(files.getOrDefault(file, new byte[0]), UTF_8);
     boolean otherNode = node != null && !node.equals(NodeConfigReader.parse(file, yaml).node());
     if (otherNode) {
-      yaml = yaml.replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement("node: " + node));
+      yaml = new YamlEditor(yaml).put("node", node).text();
     }
     NodeConfig config = NodeConfigReader.parse(file, yaml);
     KeyList keyList = keyList(files, config);

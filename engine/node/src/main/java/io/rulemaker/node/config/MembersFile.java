@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.IoErrors;
+import io.rulemaker.common.yaml.YamlEditor;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -22,9 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,14 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class MembersFile {
   private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
 
-  /** Matches the member list up to its last entry, including blank lines and comments. */
-  private static final Pattern MEMBERS =
-      Pattern.compile("(?m)^members:.*\\n(([ \\t]*(#.*)?\\n)*[ \\t\\]}-].*\\n)*");
-
-  private static final String TWO_NODE =
-      "(?m)^[ \\t]+two_node:.*\\n|(?<=[{,]) *two_node: *\\w+,? *";
-  private static final String QUORUM = "(?m)^quorum:[ \\t]*(#.*)?\\n";
-  private static final String EMPTY_QUORUM = "(?m)^quorum:[ \\t]*(\\{})?\\n(?!(#.*\\n|\\n)*[ \\t])";
+  private static final String TWO_NODE = "two_node";
 
   private final Path file;
   private final NodeConfig config;
@@ -185,7 +176,7 @@ public final class MembersFile {
       }
       synced = members;
       writeSynced();
-    } catch (IOException | ConfigException e) {
+    } catch (IOException | ConfigException | IllegalArgumentException e) {
       LOG.warn(
           "Cannot update the member list in {}; set it to {} manually, or this node may not"
               + " find the cluster after losing its data directory: {}",
@@ -241,45 +232,22 @@ public final class MembersFile {
    * @param members the addresses by member name; empty lists if the bus needs no addresses
    */
   public static String updated(String text, Map<String, List<String>> members, boolean twoNode) {
-    String lines = text.lines().collect(Collectors.joining("\n", "", "\n"));
-    String listed =
-        MEMBERS
-            .matcher(lines)
-            .replaceFirst(old -> Matcher.quoteReplacement(written(members, old.group())));
-    String without = listed.replaceAll(TWO_NODE, "");
-    if (!twoNode) {
-      return without.replaceAll(EMPTY_QUORUM, "");
-    }
-    if (Pattern.compile("(?m)^[^#\\n]*two_node: true").matcher(listed).find()) {
-      return listed;
-    }
-    String within =
-        without
-            .replaceFirst(QUORUM, "$0  two_node: true\n")
-            .replaceFirst("(?m)^quorum: *\\{", "$0two_node: true, ");
-    return within.equals(without) ? without + "quorum:\n  two_node: true\n" : within;
-  }
-
-  /** Returns the member list with the comments of the old one. */
-  private static String written(Map<String, List<String>> members, String old) {
+    YamlEditor yaml = new YamlEditor(text);
     Map<String, List<String>> sorted = new TreeMap<>(members);
-    boolean namesOnly = members.values().stream().allMatch(List::isEmpty);
-    StringBuilder text = new StringBuilder(namesOnly ? "members: " + sorted.keySet() : "members:");
-    text.append(comment(old, "members"));
-    old.lines()
-        .filter(line -> line.strip().startsWith("#"))
-        .forEach(line -> text.append('\n').append(line));
-    if (!namesOnly) {
+    if (members.values().stream().allMatch(List::isEmpty)) {
+      yaml.put("members", sorted.keySet().toString());
+    } else {
       sorted.forEach(
-          (name, addresses) ->
-              text.append("\n  " + name + ": " + ClusterFiles.addresses(addresses))
-                  .append(comment(old, name)));
+          (name, addresses) -> yaml.put("members", name, ClusterFiles.addresses(addresses)));
+      yaml.keys("members").stream()
+          .filter(name -> !members.containsKey(name))
+          .forEach(name -> yaml.remove("members", name));
     }
-    return text + "\n";
-  }
-
-  private static String comment(String text, String key) {
-    Matcher line = Pattern.compile("(?m)^ *" + Pattern.quote(key) + ":.*?( +#.*)").matcher(text);
-    return line.find() ? line.group(1) : "";
+    if (twoNode) {
+      return yaml.put("quorum", TWO_NODE, "true").text();
+    }
+    return yaml.keys("quorum").stream().allMatch(TWO_NODE::equals)
+        ? yaml.remove("quorum").text()
+        : yaml.remove("quorum", TWO_NODE).text();
   }
 }

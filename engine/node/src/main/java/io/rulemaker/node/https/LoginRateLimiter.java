@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
-import com.fasterxml.jackson.databind.util.LRUMap;
+import com.google.common.cache.CacheBuilder;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,7 +18,12 @@ final class LoginRateLimiter {
   private static final int MAX_CLIENTS = 1_000;
 
   private final LongSupplier nanos;
-  private final LRUMap<String, Failures> failures = new LRUMap<>(16, MAX_CLIENTS);
+  private final Map<String, Failures> failures =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumSize(MAX_CLIENTS)
+          .<String, Failures>build()
+          .asMap();
 
   /**
    * A client's failed logins. One failure expires per refill interval, measured from {@code

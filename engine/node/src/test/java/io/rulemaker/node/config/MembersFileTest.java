@@ -3,6 +3,7 @@ package io.rulemaker.node.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -96,7 +97,9 @@ class MembersFileTest {
   @Test
   void doesNotMistakeFailedUpdateForEdit() throws Exception {
     Members changed = moved("s2", "10.0.9.2:7800");
-    start(OLD, "members:", "'members':").write(changed);
+    // Replacing the address would remove an anchor that is in use.
+    start(OLD, "10.0.0.2:7800\nkey: node.key", "&a 10.0.0.2:7800\nkey: *a").write(changed);
+    assertEquals(OF_TWO, written());
 
     assertEquals(changed, start(changed, "", "").effective(changed));
   }
@@ -106,7 +109,7 @@ class MembersFileTest {
     String yaml =
         "members: # all\n  s1: a:1 # rack 4\n#  s2: old:1\n  # s2 is new\n  s2: b:1\n# next\nkey: k\n";
     assertEquals(
-        "members: # all\n#  s2: old:1\n  # s2 is new\n  s1: c:1 # rack 4\n# next\nkey: k\n",
+        "members: # all\n  s1: c:1 # rack 4\n#  s2: old:1\n  # s2 is new\n# next\nkey: k\n",
         MembersFile.updated(yaml, Map.of("s1", List.of("c:1")), false));
   }
 
@@ -199,5 +202,21 @@ class MembersFileTest {
     assertEquals(
         "members: [s1, s3]\nbus: x\n",
         MembersFile.updated("members: [s1, s2]\nbus: x\n", names, false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "members: {s1: a:1, s2: b:1} # kept",
+        "\uFEFFmembers: # kept\n- s1\n- s2",
+        "# \uD83D\uDE00\n'members':\n    s1: # kept\n      - a:1\n    s2: b:1"
+      })
+  void updatesMemberListInAnyStyle(String yaml) throws Exception {
+    String updated =
+        MembersFile.updated(yaml, Map.of("s1", List.of("c:1"), "s3", List.of("d:1")), false);
+    assertEquals(
+        new YamlFile("expected", "members: {s1: c:1, s3: d:1}").tree(),
+        new YamlFile("updated", updated).tree());
+    assertTrue(updated.contains("# kept"), updated);
   }
 }
