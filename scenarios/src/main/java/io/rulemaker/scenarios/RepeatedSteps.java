@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -8,7 +9,6 @@ import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.common.yaml.YamlCopy;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.simulator.CibQueries;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +28,11 @@ public final class RepeatedSteps {
   private static final String FOR_EACH = "for-each";
   private static final String STEPS = "steps";
   private static final List<String> KINDS = List.of("node", "resource");
-  private static final Pattern VARIABLE = Pattern.compile("\\$(node|resource)\\b");
+
+  /** Matches {@code $$}, {@code $name} and the name in braces, but not the keywords of crmsh. */
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\$(?:\\$|(?!(?:id|id-ref|role)=)([A-Za-z_]\\w*)|\\{(\\w+)})");
+
   private static final int MAX_STEPS = 20_000;
 
   private final Path file;
@@ -44,7 +49,7 @@ public final class RepeatedSteps {
 
   /** Returns the document of a scenario file with only plain steps. */
   public static YamlFile expand(Path file, YamlFile yaml) throws YamlException {
-    JsonNode document = yaml.bind(YamlTree.class).root();
+    JsonNode document = yaml.tree();
     if (document.path(STEPS).findValue(FOR_EACH) == null) {
       return yaml;
     }
@@ -69,6 +74,7 @@ public final class RepeatedSteps {
         if (block) {
           addAll(at + "/" + STEPS, names);
         } else {
+          requireBound(at, step, names);
           steps.add(new YamlCopy(at, Set.of(FOR_EACH), text -> substitute(text, names)));
           requireFew(steps.size(), at);
         }
@@ -82,11 +88,50 @@ public final class RepeatedSteps {
     }
   }
 
+  /** Rejects an unknown variable in a repeated step, which would be taken as literal text. */
+  private void requireBound(String at, JsonNode value, Map<String, String> names)
+      throws YamlException {
+    if (names.isEmpty()) {
+      return;
+    }
+    requireBound(at, value.asText(), names);
+    for (Map.Entry<String, JsonNode> entry : value.properties()) {
+      String child = at + JsonPointer.empty().appendProperty(entry.getKey());
+      requireBound(child, entry.getKey(), names);
+      requireBound(child, entry.getValue(), names);
+    }
+    for (int i = 0; value.isArray() && i < value.size(); i++) {
+      requireBound(at + "/" + i, value.get(i), names);
+    }
+  }
+
+  private void requireBound(String at, String text, Map<String, String> names)
+      throws YamlException {
+    for (MatchResult match : VARIABLE.matcher(text).results().toList()) {
+      if (!match.group().equals("$$") && !names.containsKey(variable(match))) {
+        List<String> known = names.keySet().stream().map(name -> "$" + name).toList();
+        throw yaml.error(
+            at,
+            YamlFile.unknown("variable", "$" + variable(match), known) + ", or $$ for a literal $");
+      }
+    }
+  }
+
+  private static String variable(MatchResult match) {
+    return match.group(1) == null ? match.group(2) : match.group(1);
+  }
+
   private static String substitute(String text, Map<String, String> names) {
-    return VARIABLE
-        .matcher(text)
-        .replaceAll(
-            match -> Matcher.quoteReplacement(names.getOrDefault(match.group(1), match.group())));
+    return names.isEmpty()
+        ? text
+        : VARIABLE
+            .matcher(text)
+            .replaceAll(
+                match ->
+                    Matcher.quoteReplacement(
+                        match.group().equals("$$")
+                            ? "$"
+                            : names.getOrDefault(variable(match), match.group())));
   }
 
   /** Returns the values of the variables in each repetition of a step. */
@@ -106,7 +151,11 @@ public final class RepeatedSteps {
       throw yaml.invalid(at, "must be 'node', 'resource', or a mapping such as {node: [n1, n2]}");
     }
     for (String kind : kinds) {
-      List<String> names = names(at, kind, written.path(kind));
+      List<String> listed = names(at, kind, written.path(kind));
+      for (String name : listed) {
+        requireBound(at, name, bound);
+      }
+      List<String> names = listed.stream().map(name -> substitute(name, bound)).toList();
       requireFew((long) all.size() * names.size(), at);
       all =
           all.stream()

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.thread.Lookahead;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Check;
@@ -224,7 +224,7 @@ public final class Explorer {
         new Shrinker(space.faults(), fewer -> reproduce(fewer, expected)).shrink(run.steps());
     String actual = runOf(steps).on(scenario, policies).failure().orElseThrow().actual();
     List<String> lines = new ArrayList<>();
-    steps.forEach(step -> lines.add(YamlTree.block(step).stripTrailing()));
+    steps.forEach(step -> lines.add(YamlWriter.block(step).stripTrailing()));
     String text =
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.Check;
@@ -73,7 +73,7 @@ final class Run implements ReplayListener {
 
   private static Step parse(ObjectNode step, int line) {
     try {
-      return ScenarioReader.bindStep(new YamlFile("step", YamlTree.block(step)), line);
+      return ScenarioReader.bindStep(new YamlFile("step", YamlWriter.block(step)), line);
     } catch (YamlException e) {
       throw new IllegalStateException("Generated an invalid step: " + step, e);
     }

@@ -11,7 +11,7 @@ import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ForeignFiles;
 import io.rulemaker.scenarios.Invariant;
@@ -75,7 +75,7 @@ public final class StartingPoint {
     startAfterHistory(copy);
     copy.getOrCreateChild("configuration").removeChildren(section -> section.is("policies"));
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", text(copy));
-    YamlFile yaml = new YamlFile(name.toString(), new YamlTree(document).text());
+    YamlFile yaml = new YamlFile(name.toString(), YamlWriter.document(document));
     return new StartingPoint(name, document, ScenarioReader.bind(name, yaml), invariants);
   }
 
@@ -91,7 +91,7 @@ public final class StartingPoint {
     if (invariants != null && yaml.has("/" + INVARIANTS)) {
       throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");
     }
-    ObjectNode document = (ObjectNode) yaml.bind(YamlTree.class).root();
+    ObjectNode document = (ObjectNode) yaml.tree();
     if (scenario.cluster() == null) {
       document.put("cluster", text(ScenarioInput.cib(scenario.clusterName(), null)));
     }
@@ -139,7 +139,7 @@ public final class StartingPoint {
     Invariants chosen =
         given != null ? given : new Invariants("defaults", new YamlFile("defaults", DEFAULTS));
     List<Invariant> invariants = ScenarioReader.bindInvariants(chosen.file(), chosen.yaml());
-    settings.set(INVARIANTS, chosen.yaml().bind(YamlTree.class).root());
+    settings.set(INVARIANTS, chosen.yaml().tree());
     return invariants;
   }
 
@@ -183,6 +183,6 @@ public final class StartingPoint {
       String name = policy.name();
       inline.put(inline.has(name) ? policy.file() : name, policy.text());
     }
-    return new YamlTree(document).text();
+    return YamlWriter.document(document);
   }
 }

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.common.yaml.WrittenDuration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Phase;
@@ -35,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -60,14 +60,14 @@ public final class PolicyTestFile {
   private record Case(
       String name,
       String time,
-      List<YamlTree> given,
-      List<YamlTree> expect,
-      List<YamlTree> never) {}
+      List<JsonNode> given,
+      List<JsonNode> expect,
+      List<JsonNode> never) {}
 
   /** Reads a test file. On failure, the exception message is a single line for the user. */
   public PolicyTestFile(Path file) throws YamlException {
     this.yaml = ForeignFiles.readYaml(file);
-    this.cases = yaml.bind(Case[].class);
+    this.cases = yaml.bindAsText(Case[].class);
     if (cases.length == 0 || Arrays.asList(cases).contains(null)) {
       throw yaml.error("", "expected a list of test cases with 'name', 'given' and 'expect'");
     }
@@ -83,19 +83,60 @@ public final class PolicyTestFile {
 
   /** Runs all cases against the custom policies of a policy set. */
   public List<Outcome> run(PolicySet policies) throws YamlException {
+    PossibleNames names = new PossibleNames(policies);
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 0; i < cases.length; i++) {
       String name = Objects.requireNonNullElse(cases[i].name(), "case " + (i + 1));
-      outcomes.add(run(name, cases[i], "/" + i, policies));
+      outcomes.add(run(name, cases[i], "/" + i, policies, names));
+    }
+    for (int i = 0; i < cases.length; i++) {
+      Outcome outcome = outcomes.get(i);
+      if (outcome.failures().isEmpty()) {
+        outcomes.set(
+            i,
+            new Outcome(
+                outcome.name(), unknownNames(cases[i], "/" + i, names), outcome.concluding()));
+      }
     }
     return outcomes;
   }
 
-  private Outcome run(String name, Case test, String at, PolicySet policies) throws YamlException {
+  /** Reports the impossible names in {@code never}. One in {@code expect} fails by itself. */
+  private List<String> unknownNames(Case test, String at, PossibleNames names)
+      throws YamlException {
+    List<String> problems = new ArrayList<>();
+    for (int i = 0; i < test.never().size(); i++) {
+      String item = at + "/never/" + i;
+      Wanted never = wanted(item, test.never().get(i));
+      for (Map.Entry<String, JsonNode> value : never.values().properties()) {
+        List<Optional<String>> found = new ArrayList<>();
+        value
+            .getValue()
+            .fieldNames()
+            .forEachRemaining(node -> found.add(names.problem(never.type(), "node", node)));
+        if (value.getValue().isTextual() && !isEnum(never.type(), value.getKey())) {
+          found.add(names.problem(never.type(), value.getKey(), value.getValue().asText()));
+        }
+        found.stream()
+            .flatMap(Optional::stream)
+            .forEach(problem -> problems.add("line " + yaml.line(item) + ": " + problem));
+      }
+    }
+    return problems;
+  }
+
+  private static boolean isEnum(Class<?> type, String component) {
+    return Stream.of(type.getRecordComponents())
+        .anyMatch(each -> each.getName().equals(component) && each.getType().isEnum());
+  }
+
+  private Outcome run(String name, Case test, String at, PolicySet policies, PossibleNames names)
+      throws YamlException {
     if (test.expect().isEmpty() && test.never().isEmpty()) {
       throw yaml.error(at, "the test case checks nothing; add 'expect' or 'never'");
     }
     List<Object> facts = facts(test, at);
+    names.addAll(facts);
     Conclusions conclusions;
     try {
       conclusions = conclusions(policies, facts);
@@ -104,14 +145,15 @@ public final class PolicyTestFile {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < test.expect().size(); i++) {
-      Wanted wanted = wanted(at + "/expect/" + i, test.expect().get(i).root());
+      Wanted wanted = wanted(at + "/expect/" + i, test.expect().get(i));
       List<?> concluded = conclusions.of(wanted.type());
+      names.addAll(concluded);
       if (concluded.stream().noneMatch(wanted::matches)) {
         failures.add("expected " + wanted + ", concluded " + concluded);
       }
     }
     for (int i = 0; i < test.never().size(); i++) {
-      Wanted never = wanted(at + "/never/" + i, test.never().get(i).root());
+      Wanted never = wanted(at + "/never/" + i, test.never().get(i));
       List<?> concluded = conclusions.of(never.type()).stream().filter(never::matches).toList();
       if (!concluded.isEmpty()) {
         failures.add("expected no " + never + ", concluded " + concluded);
@@ -163,8 +205,8 @@ public final class PolicyTestFile {
   private List<Object> facts(Case test, String at) throws YamlException {
     DecisionTime time = time(test, at);
     List<Object> facts = new ArrayList<>();
-    for (YamlTree given : test.given()) {
-      facts.add(fact(at + "/given/" + facts.size(), given.root(), time.epochSeconds() * 1000));
+    for (JsonNode given : test.given()) {
+      facts.add(fact(at + "/given/" + facts.size(), given, time.epochSeconds() * 1000));
     }
     boolean timed = test.time() != null || facts.stream().anyMatch(ClusterEvent.class::isInstance);
     if (timed && !facts.contains(time)) {
@@ -176,11 +218,11 @@ public final class PolicyTestFile {
   /** Returns the time of a case, from its {@code time} key or its {@code DecisionTime} fact. */
   private DecisionTime time(Case test, String at) throws YamlException {
     for (int i = 0; i < test.given().size(); i++) {
-      if (test.given().get(i).root().has(DecisionTime.class.getSimpleName())) {
+      if (test.given().get(i).has(DecisionTime.class.getSimpleName())) {
         if (test.time() != null) {
           throw yaml.error(at + "/time", "specify either 'time' or a DecisionTime fact, not both");
         }
-        return (DecisionTime) fact(at + "/given/" + i, test.given().get(i).root(), 0);
+        return (DecisionTime) fact(at + "/given/" + i, test.given().get(i), 0);
       }
     }
     try {

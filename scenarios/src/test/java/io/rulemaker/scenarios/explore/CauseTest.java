@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +15,7 @@ class CauseTest {
   private static Cause cause(String steps) throws YamlException {
     List<ObjectNode> parsed = new ArrayList<>();
     for (String step : steps.split("; ")) {
-      parsed.add((ObjectNode) new YamlFile("step", step).bind(YamlTree.class).root());
+      parsed.add((ObjectNode) new YamlFile("step", step).tree());
     }
     return Cause.of("no split brain", parsed);
   }

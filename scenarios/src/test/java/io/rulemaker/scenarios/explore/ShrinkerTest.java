@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ class ShrinkerTest {
   private static String shrink(String failing, String... steps) throws YamlException {
     List<ObjectNode> parsed = new ArrayList<>();
     for (String step : steps) {
-      parsed.add((ObjectNode) new YamlFile("step", step).bind(YamlTree.class).root());
+      parsed.add((ObjectNode) new YamlFile("step", step).tree());
     }
     Shrinker shrinker =
         new Shrinker(
@@ -29,7 +29,7 @@ class ShrinkerTest {
 
   private static String text(List<ObjectNode> steps) {
     return steps.stream()
-        .map(step -> YamlTree.block(step).strip().replace("\n", " & "))
+        .map(step -> YamlWriter.block(step).strip().replace("\n", " & "))
         .collect(Collectors.joining("; "));
   }
 

@@ -94,7 +94,7 @@ class PolicyTestFileTest {
         PolicyReplay.rule("ClusterNode( $n : name )", "LocationScore( \"web\", $n, 5, \"\" )");
     String cases =
         """
-        - given: [ClusterNode: {name: n1}]
+        - given: [ClusterNode: {name: n1}, NodeAttribute: {node: n2}]
           never: [LocationScore: {node: n2}, LocationScore: {node: n1, score: 6}]
         - given: [ClusterNode: {name: n1}]
           never: [LocationScore: {node: n1}, LocationScore: {score: 5}, LocationScore]
@@ -125,5 +125,25 @@ class PolicyTestFileTest {
           expect: [NodeBan: {node: n2, source: n1}]
         """;
     assertEquals(List.of(0), failureCounts(policy, cases));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "LocationScore: {resource: wbe} | 1",
+        "LocationScore: {node: n11} | 1",
+        "NodeBan: {resource: n1} | 1",
+        "QuorumDemand: {policy: freez} | 1",
+        "NodeBan: {resource: web, node: n1} | 0",
+        "NodeBan: {resource: web-ip} | 0"
+      })
+  void failsIfForbiddenNameCannotExist(String never, int failures) throws Exception {
+    String policy =
+        PolicyReplay.rule(
+            "ClusterNode( $n : name )", "LocationScore( \"web\", $n, 5, $n + \"-ip\" )");
+    assertEquals(
+        List.of(failures),
+        failureCounts(policy, "- given: [ClusterNode: {name: n1}]\n  never: [" + never + "]\n"));
   }
 }

@@ -8,7 +8,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.report.IncidentExport;
 import io.rulemaker.rules.PolicySet;
@@ -49,7 +49,7 @@ public final class Pseudonyms {
 
   private Map<String, String> hide(Map<String, String> files) throws CibException, YamlException {
     String original = files.remove(SCENARIO);
-    ObjectNode scenario = (ObjectNode) new YamlFile(SCENARIO, original).bind(YamlTree.class).root();
+    ObjectNode scenario = (ObjectNode) new YamlFile(SCENARIO, original).tree();
     Map<String, Element> cibs = new TreeMap<>();
     for (Map.Entry<String, String> file : files.entrySet()) {
       if (file.getKey().startsWith("policies/")) {
@@ -68,7 +68,7 @@ public final class Pseudonyms {
     cibs.forEach((name, cib) -> files.put(name, CibWriter.write(hide(cib, start))));
     hideInScenario(scenario);
     String header = original.substring(0, original.indexOf("title:"));
-    files.put(SCENARIO, header + new YamlTree(scenario).text());
+    files.put(SCENARIO, header + YamlWriter.document(scenario));
     return files;
   }
 

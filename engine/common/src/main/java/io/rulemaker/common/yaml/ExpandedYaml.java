@@ -2,6 +2,7 @@ package io.rulemaker.common.yaml;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.ObjectCodec;
 import com.fasterxml.jackson.core.io.IOContext;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -89,8 +90,8 @@ final class ExpandedYaml {
     return lines;
   }
 
-  /** Returns a parser for the document. */
-  JsonParser parser(ObjectCodec codec) throws IOException {
+  /** Returns a parser for the document, which optionally reads numbers and booleans as text. */
+  JsonParser parser(ObjectCodec codec, boolean asText) throws IOException {
     Iterator<Event> remaining = events.iterator();
     YAMLFactory factory =
         new YAMLFactory() {
@@ -100,6 +101,12 @@ final class ExpandedYaml {
           protected YAMLParser _createParser(Reader unused, IOContext context) {
             return new YAMLParser(
                 context, _parserFeatures, _yamlParserFeatures, _loaderOptions, codec, unused) {
+              @Override
+              protected JsonToken _decodeScalar(ScalarEvent scalar) throws IOException {
+                JsonToken token = super._decodeScalar(scalar);
+                return asText && token != JsonToken.VALUE_NULL ? JsonToken.VALUE_STRING : token;
+              }
+
               @Override
               protected @Nullable Event getEvent() {
                 return remaining.hasNext() ? remaining.next() : null;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -18,6 +19,7 @@ import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -106,8 +108,23 @@ public final class YamlFile {
 
   /** Binds the document to a type. Never returns null. */
   public <T> T bind(Class<T> type) throws YamlException {
-    try (JsonParser parser = document.parser(MAPPER)) {
+    return bind(type, false);
+  }
+
+  /** Like {@link #bind}, but a {@link JsonNode} keeps a scalar such as {@code 1.10} as text. */
+  public <T> T bindAsText(Class<T> type) throws YamlException {
+    return bind(type, true);
+  }
+
+  /** Returns the document with all scalars as text. */
+  public JsonNode tree() throws YamlException {
+    return bindAsText(JsonNode.class);
+  }
+
+  private <T> T bind(Class<T> type, boolean asText) throws YamlException {
+    try (JsonParser parser = document.parser(MAPPER, asText)) {
       return Optional.ofNullable(MAPPER.readValue(parser, type))
+          .filter(value -> !(value instanceof NullNode))
           .orElseThrow(() -> error("", "the file is empty"));
     } catch (JsonMappingException e) {
       JsonPointer at = JsonPointer.empty();

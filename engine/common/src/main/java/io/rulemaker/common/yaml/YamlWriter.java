@@ -1,15 +1,6 @@
 package io.rulemaker.common.yaml;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.function.Function;
@@ -28,49 +19,18 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * A YAML document whose scalars are kept as text, so that a value such as {@code 1.10} is written
- * as it was read. It is written in the layout of a handwritten scenario, which mixes block and flow
- * style.
+ * Writes YAML in the layout of a handwritten scenario, which mixes block and flow style. A value
+ * such as {@code 1.10} is written as {@link YamlFile#tree} has read it.
  */
-@JsonDeserialize(using = YamlTree.Reader.class)
-public record YamlTree(JsonNode root) {
+public final class YamlWriter {
   private static final Resolver IMPLIED_TYPES = new Resolver();
   private static final Pattern BARE = Pattern.compile("-?\\w[\\w./=() -]*");
 
-  /** Reads any YAML value without converting its scalars. */
-  static final class Reader extends JsonDeserializer<YamlTree> {
-    @Override
-    public YamlTree deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
-      return new YamlTree(read(parser));
-    }
-
-    private static JsonNode read(JsonParser parser) throws IOException {
-      JsonNodeFactory nodes = JsonNodeFactory.instance;
-      if (parser.hasToken(JsonToken.START_OBJECT)) {
-        ObjectNode mapping = nodes.objectNode();
-        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
-          parser.nextToken();
-          mapping.set(key, read(parser));
-        }
-        return mapping;
-      }
-      if (parser.hasToken(JsonToken.START_ARRAY)) {
-        ArrayNode list = nodes.arrayNode();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-          list.add(read(parser));
-        }
-        return list;
-      }
-      return parser.hasToken(JsonToken.VALUE_NULL)
-          ? nodes.nullNode()
-          : nodes.textNode(parser.getText());
-    }
-  }
+  private YamlWriter() {}
 
   /** Formats a mapping with one line per key. Mappings and lists in it get one line per entry. */
-  public String text() {
-    return emit(mapping(root, FlowStyle.BLOCK, YamlTree::section));
+  public static String document(JsonNode root) {
+    return emit(mapping(root, FlowStyle.BLOCK, YamlWriter::section));
   }
 
   /** Formats the entries of a mapping, each on its own line. */
@@ -93,18 +53,20 @@ public record YamlTree(JsonNode root) {
     if (value.isObject()) {
       return entries(value);
     }
-    return value.path(0).isObject() ? list(value, FlowStyle.BLOCK, YamlTree::entries) : flow(value);
+    return value.path(0).isObject()
+        ? list(value, FlowStyle.BLOCK, YamlWriter::entries)
+        : flow(value);
   }
 
   private static Node entries(JsonNode mapping) {
-    return mapping(mapping, FlowStyle.BLOCK, YamlTree::flow);
+    return mapping(mapping, FlowStyle.BLOCK, YamlWriter::flow);
   }
 
   private static Node flow(JsonNode value) {
     if (value.isObject()) {
-      return mapping(value, FlowStyle.FLOW, YamlTree::flow);
+      return mapping(value, FlowStyle.FLOW, YamlWriter::flow);
     } else if (value.isArray()) {
-      return list(value, FlowStyle.FLOW, YamlTree::flow);
+      return list(value, FlowStyle.FLOW, YamlWriter::flow);
     }
     return value.isNull()
         ? new ScalarNode(Tag.NULL, "null", null, null, ScalarStyle.PLAIN)

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a saved scenario has the values that the search used. */
-class YamlTreeTest {
+class YamlWriterTest {
 
   @Test
   void readsBackEveryValueUnchanged() throws YamlException {
@@ -34,9 +34,9 @@ class YamlTreeTest {
       ObjectNode step = document.putArray("steps").addObject().put("configure", value);
       step.putObject("attribute").putArray("value").add(value);
 
-      String text = new YamlTree(document).text();
+      String text = YamlWriter.document(document);
 
-      assertEquals(document, new YamlFile("s.yaml", text).bind(YamlTree.class).root(), text);
+      assertEquals(document, new YamlFile("s.yaml", text).tree(), text);
     }
   }
 }

@@ -8,7 +8,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.common.yaml.YamlTree;
+import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.report.Incident;
@@ -101,7 +101,7 @@ final class IncidentScenario {
         .set("steps", JSON.valueToTree(steps));
     return files.with(
         "# The expectations describe what the cluster did. Edit them to test a fix.\n"
-            + new YamlTree(scenario).text());
+            + YamlWriter.document(scenario));
   }
 
   private void take(Object what) {
