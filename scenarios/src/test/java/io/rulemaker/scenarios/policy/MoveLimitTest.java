@@ -215,7 +215,7 @@ class MoveLimitTest {
         directory,
         resources,
         limit(1, ""),
-        "unmanage: d",
+        "operation-fails: {resource: d, operation: stop}",
         event + ", expect: {order: [stop b on n3, start b, stop c on n3, start c]}");
   }
 }
