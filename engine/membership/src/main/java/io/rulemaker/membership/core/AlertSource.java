@@ -107,6 +107,7 @@ public final class AlertSource {
   }
 
   private void attributes() {
+    attributes.keySet().retainAll(replica.nodeNames());
     for (String node : replica.nodeNames()) {
       Element now = requireNonNull(replica.node(node)).attributes();
       Element before = attributes.put(node, now);

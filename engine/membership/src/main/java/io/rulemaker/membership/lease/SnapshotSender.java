@@ -103,6 +103,7 @@ public final class SnapshotSender {
 
   /** Probes those of the followers that have a snapshot in flight. Call with each heartbeat. */
   public void probeAll(List<String> followers) {
+    copies.keySet().retainAll(followers);
     followers.stream()
         .filter(node -> statuses.containsKey(node) || isSendingCib(node))
         .forEach(this::probe);

@@ -58,6 +58,7 @@ public final class DecisionInputs {
     String limit = decision.properties().get(series + "-series-max");
     int kept = Integers.parse(limit, series.equals(INPUT) ? KEPT_INPUTS : KEPT_PROBLEMS);
     queued.add(new MemberOutput.SaveInput(0, series, kept, requireNonNull(input)));
+    input = null;
     Set<String> before = notes;
     notes = new LinkedHashSet<>(problems.stream().map(Problem::toString).toList());
     notes.addAll(decision.hints());
