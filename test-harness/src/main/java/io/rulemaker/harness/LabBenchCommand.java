@@ -8,13 +8,13 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.cluster.ClusterStack;
+import io.rulemaker.harness.lab.cluster.CommandsBenchmark;
 import io.rulemaker.harness.lab.cluster.CpuLoadTestRun;
 import io.rulemaker.harness.lab.cluster.Evidence;
 import io.rulemaker.harness.lab.cluster.PacemakerStack;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.SafetyFault;
 import io.rulemaker.harness.lab.cluster.SafetyTestRun;
-import io.rulemaker.harness.lab.cluster.ToolsBenchmark;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import io.rulemaker.scheduler.config.LossDetection;
 import java.nio.file.Path;
@@ -49,7 +49,6 @@ final class LabBenchCommand extends TemporaryLabCommand {
   enum BenchmarkKind {
     LOAD,
     SAFETY,
-    TOOLS,
     COMMANDS;
 
     @Override
@@ -79,9 +78,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
-        "tools: compare the run times of status, crm_mon, cibadmin and crm_attribute with"
-            + " those of their counterparts on Pacemaker.",
-        "commands: compare the run times of the daily commands with those of pcs."
+        "commands: time the commands, API requests and low-level tools beside pcs and Pacemaker."
       })
   private List<BenchmarkKind> benchmarks;
 
@@ -156,6 +153,25 @@ final class LabBenchCommand extends TemporaryLabCommand {
       })
   private Path evidence = DEFAULT_EVIDENCE;
 
+  @Option(
+      names = "--resources",
+      split = ",",
+      paramLabel = "N",
+      defaultValue = "10,100,1000",
+      description =
+          "Cluster sizes in the commands benchmark, as increasing multiples of 10 (default: ${DEFAULT-VALUE}).")
+  private List<Integer> sizes;
+
+  @Option(
+      names = "--tasks",
+      split = ",",
+      paramLabel = "KIND",
+      description = "In the commands benchmark, run only these: ${COMPLETION-CANDIDATES}.")
+  private List<CommandsBenchmark.Section> sections = List.of();
+
+  @Option(names = "--without-peer", description = "In the commands benchmark, omit Pacemaker.")
+  private boolean withoutPeer;
+
   @Mixin private RangeChecks checks;
 
   LabBenchCommand(Console console) {
@@ -166,8 +182,18 @@ final class LabBenchCommand extends TemporaryLabCommand {
   int execute() throws CommandFailure {
     boolean safety = benchmarks.contains(BenchmarkKind.SAFETY);
     boolean load = benchmarks.contains(BenchmarkKind.LOAD);
-    boolean tools =
-        benchmarks.contains(BenchmarkKind.TOOLS) || benchmarks.contains(BenchmarkKind.COMMANDS);
+    boolean tools = benchmarks.contains(BenchmarkKind.COMMANDS);
+    checks.onlyIf(tools, "to the commands benchmark", "--resources", "--tasks", "--without-peer");
+    if (!sizes.equals(
+        sizes.stream()
+            .filter(n -> n > 0 && n % CommandsBenchmark.UNIT == 0)
+            .sorted()
+            .distinct()
+            .toList())) {
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "Invalid --resources " + sizes + ": expected increasing multiples of 10.");
+    }
     checks.onlyIf(safety, "to the safety benchmark", "--fault", "--seed", "--evidence");
     checks.onlyIf(load, "to the load benchmark", "--seconds", "--busy");
     checks.onlyIf(safety || tools, "to the safety benchmark and the timings", "--runs");
@@ -176,9 +202,8 @@ final class LabBenchCommand extends TemporaryLabCommand {
     checks.between(LossDetection.MIN_MS, LossDetection.MAX_MS, "--loss-detection");
     checkEvidence(evidence);
     List<SafetyFault> faults = faults();
-    checks.onlyIf(
-        !tools, "to benchmarks other than tools and commands", "--stack", "--loss-detection");
-    requireLab(tools || stackName == Stack.PACEMAKER);
+    checks.onlyIf(!tools, "to benchmarks other than commands", "--stack", "--loss-detection");
+    requireLab((tools && !withoutPeer) || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
     boolean passed = true;
@@ -212,15 +237,10 @@ final class LabBenchCommand extends TemporaryLabCommand {
       return safety(WebCluster.hosts(hosts), faults, false, random)
           & safety(WebCluster.hosts(3, 2), faults, true, random);
     }
-    if (benchmark == BenchmarkKind.TOOLS) {
-      try (WebCluster cluster = start(WebCluster.hosts(1), benchmark)) {
-        print(ToolsBenchmark.timeTools(cluster, runs));
-        return true;
-      }
-    }
     try (WebCluster cluster = start(WebCluster.hosts(hosts), benchmark)) {
       if (benchmark == BenchmarkKind.COMMANDS) {
-        print(ToolsBenchmark.timeCommands(cluster, runs));
+        var plan = new CommandsBenchmark.Plan(sizes, sections, runs, !withoutPeer);
+        print(new CommandsBenchmark(cluster).run(plan, this::print));
         return true;
       }
       return load(cluster);

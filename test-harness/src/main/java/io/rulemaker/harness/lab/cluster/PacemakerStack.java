@@ -83,22 +83,24 @@ public final class PacemakerStack implements ClusterStack {
       String settings = " token: %d\n token_coefficient: 0\n".formatted(token.toMillis());
       text = text.replace("totem {\n", "totem {\n" + settings);
     }
-    String service =
-        ipcBufferBytes == 0
-            ? SERVICE
-            : SERVICE.replace("exec ", "PCMK_ipc_buffer=" + ipcBufferBytes + " exec ");
     for (LabHost host : lab.plan().hosts()) {
       lab.write(host.name(), "/etc/corosync/corosync.conf", "644", text);
-      lab.write(host.name(), "/var/lib/lab/service", "755", service);
+      lab.write(host.name(), "/var/lib/lab/service", "755", service());
       lab.run(host.name(), "mv", "/usr/sbin/crm_attribute", "/usr/sbin/crm_attribute.packaged");
       lab.write(host.name(), "/usr/sbin/crm_attribute", "755", PROMOTION_WRAPPER);
     }
   }
 
+  private String service() {
+    return ipcBufferBytes == 0
+        ? SERVICE
+        : SERVICE.replace("exec ", "PCMK_ipc_buffer=" + ipcBufferBytes + " exec ");
+  }
+
   /** Starts Corosync and Pacemaker on a host without making them its cluster service. */
-  static void startUnsupervised(Lab lab, String host) throws LabException {
+  void startUnsupervised(Lab lab, String host) throws LabException {
     lab.write(host, "/etc/corosync/corosync.conf", "644", corosyncConfiguration(lab.plan()));
-    lab.write(host, "/tmp/pacemaker", "755", SERVICE);
+    lab.write(host, "/tmp/pacemaker", "755", service());
     lab.run(host, "mkdir", "-p", "/etc/corosync/uidgid.d"); // required by pcs
     lab.script(host, "setsid /tmp/pacemaker > /dev/null 2>&1 &");
   }
