@@ -25,6 +25,11 @@
       <artifactId>rulemaker-fencing</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

@@ -148,7 +148,7 @@ public final class CibWriter {
       case '\t' -> "&#9;";
       case '\n' -> "&#10;";
       case '\r' -> "&#13;";
-        // Agent output, such as an exit reason, may contain characters that are invalid in XML.
+      // Agent output, such as an exit reason, may contain characters that are invalid in XML.
       default -> c < ' ' || c >= '\uFFFE' ? "?" : "&#" + (int) c + ";";
     };
   }
