@@ -4,7 +4,6 @@ import static io.rulemaker.rules.check.Expressions.mistake;
 import static io.rulemaker.rules.check.Expressions.source;
 
 import com.github.javaparser.ast.expr.Expression;
-import com.github.javaparser.ast.expr.FieldAccessExpr;
 import io.rulemaker.rules.check.Type.Kind;
 import io.rulemaker.rules.event.ClusterEvent;
 import java.util.List;
@@ -142,21 +141,8 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
 
   /** Returns what a field of a fact, or a variable that is bound to one, names. */
   private Optional<NameKind> namedBy(Expression operand) {
-    Expression plain = Expressions.unwrap(operand);
-    if (plain instanceof FieldAccessExpr access) {
-      return access
-          .getScope()
-          .findData(ParsedPolicy.TYPE)
-          .flatMap(owner -> NameKind.of(owner.raw(), access.getNameAsString()));
-    }
-    String name = Expressions.name(plain);
-    Scope scope = expressions.scope();
-    if (name != null && scope.subject() != null && scope.subject().fields().contains(name)) {
-      return NameKind.of(scope.subject().raw(), name);
-    }
-    return Optional.ofNullable(scope.get(name))
-        .filter(variable -> variable.match() != null && variable.field() != null)
-        .flatMap(variable -> NameKind.of(variable.match().type().raw(), variable.field()));
+    return FactField.of(operand, expressions.scope())
+        .flatMap(field -> NameKind.of(field.owner(), field.name()));
   }
 
   /** Warns about {@code <} or {@code >} on strings, unless a literal shows which order is meant. */

@@ -74,6 +74,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     Comparison comparison = Comparison.of(expression);
     if (comparison != null) {
       new ComparisonChecker(this, comparison).check();
+      LiteralLint.check(rule, scope, expression, comparison);
       return Type.BOOLEAN;
     } else if (expression instanceof DrlxExpression binding) {
       return type(binding.getExpr());

@@ -8,7 +8,6 @@ import com.github.javaparser.ast.expr.UnaryExpr;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ConfiguredResource;
-import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.Running;
 import java.math.BigDecimal;
@@ -24,20 +23,6 @@ import org.drools.drl.ast.descr.BehaviorDescr;
 
 /** Rejects a pattern that can never match because of its constraints. */
 record PatternLint(RuleAnalysis rule, Match match) {
-  /** The minimum and maximum value of the fields that have both. */
-  private static final Map<String, List<Integer>> RANGES =
-      Map.of(
-          "DecisionTime.hour",
-          List.of(0, 23),
-          "DecisionTime.minute",
-          List.of(0, 59),
-          "DecisionTime.weekday",
-          List.of(1, 7),
-          "DecisionTime.month",
-          List.of(1, 12),
-          "DecisionTime.day",
-          List.of(1, 31));
-
   /** Limits the number of comparisons, because the search for contradictions is quadratic. */
   private static final int MAX_COMPARISONS = 100;
 
@@ -52,7 +37,7 @@ record PatternLint(RuleAnalysis rule, Match match) {
     List<Comparison> comparisons = match.comparisons().stream().limit(MAX_COMPARISONS).toList();
     for (int i = 0; i < comparisons.size(); i++) {
       Comparison later = comparisons.get(i);
-      lint.checkValues(later);
+      lint.checkNull(later);
       lint.checkAgent(later);
       comparisons.subList(0, i).forEach(earlier -> lint.checkPair(earlier, later));
     }
@@ -153,34 +138,13 @@ record PatternLint(RuleAnalysis rule, Match match) {
     return fieldClass(comparison) == int.class || fieldClass(comparison) == long.class;
   }
 
-  /** Rejects a comparison with a value that the field of a vocabulary type never has. */
-  private void checkValues(Comparison comparison) {
+  /** Rejects a comparison of a fact's field with null. */
+  private void checkNull(Comparison comparison) {
     if (fieldClass(comparison) == null) {
       return;
     }
     String field = source(comparison.left());
     int line = ParsedPolicy.line(comparison.left());
-    List<Integer> limits = RANGES.get(AllowedValues.key(match.type().raw(), field));
-    for (Expression value : comparison.right()) {
-      Range range =
-          range(
-              comparison.selects()
-                  ? new Comparison(comparison.left(), "==", false, List.of(value))
-                  : comparison);
-      if (limits != null && range.and(new Range(limits.get(0), limits.get(1))).isEmpty(true)) {
-        throw rule.mistake(
-            line,
-            "compares '%s' with %s, which is out of range; use %s to %s",
-            field,
-            source(value),
-            limits.get(0),
-            limits.get(1));
-      }
-      if ((comparison.selects() || (comparison.isRelational() && field.equals("date")))
-          && Expressions.literal(value) instanceof String word) {
-        checkWord(field, word, line);
-      }
-    }
     if (comparison.operator().equals("==")
         && comparison.right().get(0).isNullLiteralExpr()
         && Vocabulary.FACTS.contains(match.type().raw())
@@ -218,35 +182,6 @@ record PatternLint(RuleAnalysis rule, Match match) {
             && Set.of("").equals(comparison.constants()))
         && test.findAll(Expression.class).stream()
             .anyMatch(each -> "agent".equals(Expressions.name(each)));
-  }
-
-  private void checkWord(String field, String word, int line) {
-    if (match.type().raw() == ConfiguredResource.class
-        && field.equals("agent")
-        && word.matches("[^:]+")) {
-      throw rule.mistake(
-          line,
-          "can never match: agent names include their class; write \"ocf:heartbeat:%1$s\" or"
-              + " agent.endsWith( \":%1$s\" )",
-          word);
-    }
-    if (match.type().raw() == DecisionTime.class
-        && field.equals("date")
-        && !word.matches("\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])")) {
-      throw rule.mistake(
-          line,
-          "can never match: 'date' is never \"%s\"; write a date such as \"2027-12-25\", or month == 12, day == 25 for every year",
-          word);
-    }
-    List<String> words = AllowedValues.ofField(match.type().raw(), field);
-    if (words != null && !words.contains(word)) {
-      throw rule.mistake(
-          line,
-          "can never match: '%s' is never \"%s\"; %s",
-          field,
-          word,
-          WordSuggester.proposal(word, words, "use one of " + String.join(" ", words)));
-    }
   }
 
   /**

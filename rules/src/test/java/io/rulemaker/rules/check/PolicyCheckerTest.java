@@ -46,7 +46,7 @@ class PolicyCheckerTest {
       rule "first"
       when
           ConfiguredResource( $r : id,
-                              agent != 'none'  // a comment
+                              agent != 'lsb:none'  // a comment
                                 && managed )
           accumulate( FailCount( resource == $r, $c : count );
                       $sum : sum( $c ) )
@@ -111,7 +111,7 @@ class PolicyCheckerTest {
           2 * y         | 2 * z        | 8  | undefined variable 'z'
           int y = x;    | int y = ( x; | 7  | missing ')'
           agent !=      | agent =      | 14 | '=' is not a comparison operator
-          'none'        | "none        | 14 | unterminated string
+          'lsb:none'    | "lsb:none    | 14 | unterminated string
           && managed    | && manged    | 15 | did you mean 'managed'
           sum( $c )     | sum( $d )    | 17 | undefined variable '$d'
           $sum < 9      | $sun < 9     | 20 | did you mean '$sum'
@@ -231,5 +231,31 @@ class PolicyCheckerTest {
     }
     List<Diagnostic> problems = check(text + child).problems();
     assertEquals(8, problems.size(), problems::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      value = {
+        "DecisionTime( date in ( \"2027-12-25\", \"2027-11-31\", \"2027-02-29\" ) ); 2; 0",
+        "DecisionTime( weekday == 7 || date == \"2027-13-01\" ); 1; 0",
+        "DecisionTime( date != \"2027-11-31\" ); 1; 0",
+        "DecisionTime( date >= \"2027-11-01\" && <= \"2027-11-31\" ); 1; 0",
+        "DecisionTime( $d : date ) eval( \"2027-11-31\" == $d ); 1; 0",
+        "$t : DecisionTime() Quorum( $t.date == \"25.12.2027\" ); 1; 0",
+        "DecisionTime( date == \"2028-02-29\" || hour < 24 || 24 > hour ); 0; 0",
+        "DecisionTime( weekday == 0 || weekday == 7 ); 0; 1",
+        "DecisionTime( hour not in ( 23, 24 ) ); 0; 1",
+        "OperationFailed( !( operation == \"strat\" ) ); 0; 1",
+        "ConfiguredResource( agent != \"IPaddr2\" ); 0; 1"
+      })
+  void reportsImpossibleValueWhereverItStands(String condition, int errors, int warnings) {
+    CheckedPolicy checked =
+        check(
+            "rule r when %s then insertLogical( new FencingHold( \"a\" ) ); end"
+                .formatted(condition));
+    assertEquals(errors, checked.problems().size(), checked.problems()::toString);
+    assertEquals(warnings, checked.warnings().size(), checked.warnings()::toString);
   }
 }
