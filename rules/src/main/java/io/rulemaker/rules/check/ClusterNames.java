@@ -91,8 +91,20 @@ public final class ClusterNames {
     return policy.references().stream()
         .filter(each -> each.kind() != NameKind.OPERATION) // AllowedValues checks these.
         .filter(each -> names.containsKey(each.kind()) && !of(each.kind()).contains(each.name()))
-        .flatMap(each -> remedy(each).map(remedy -> diagnostic(each, remedy)).stream())
+        .flatMap(each -> problem(each).stream())
         .toList();
+  }
+
+  private Optional<Diagnostic> problem(Reference unknown) {
+    if (unknown.kind() != NameKind.PROMOTABLE_RESOURCE) {
+      return remedy(unknown).map(remedy -> diagnostic(unknown, remedy));
+    }
+    String message =
+        "resource '%s' is not promotable, so the conclusion has no effect; specify a promotable clone or its primitive"
+            .formatted(unknown.name());
+    return of(NameKind.RESOURCE).contains(unknown.name())
+        ? Optional.of(new Diagnostic(unknown.line(), message))
+        : Optional.empty();
   }
 
   private static Diagnostic diagnostic(Reference unknown, String remedy) {

@@ -8,6 +8,8 @@ import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
 import io.rulemaker.rules.check.Type.Kind;
+import io.rulemaker.rules.place.PromotionPreference;
+import io.rulemaker.rules.place.PromotionVeto;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -230,6 +232,10 @@ final class ConclusionChecker {
     for (Expression alternative :
         type.declared() == null ? Expressions.alternatives(value) : List.<Expression>of()) {
       rule.refer(wanted.meaning(), alternative);
+      if (name.equals("resource")
+          && (type.raw() == PromotionPreference.class || type.raw() == PromotionVeto.class)) {
+        rule.refer(NameKind.PROMOTABLE_RESOURCE, alternative);
+      }
       if (Expressions.literal(alternative) instanceof String word) {
         checkWord(name, word, alternative);
       } else if (Expressions.literal(alternative) instanceof BigDecimal number) {

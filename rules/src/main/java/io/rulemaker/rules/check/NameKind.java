@@ -25,7 +25,8 @@ public enum NameKind {
   AGENT,
   OPERATION,
   CLUSTER_OPTION,
-  TICKET;
+  TICKET,
+  PROMOTABLE_RESOURCE;
 
   private static final Map<Class<?>, NameKind> NAMED_BY_FACT =
       Map.of(

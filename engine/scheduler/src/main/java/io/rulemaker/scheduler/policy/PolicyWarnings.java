@@ -3,9 +3,11 @@ package io.rulemaker.scheduler.policy;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.option.OptionDefinition;
 import io.rulemaker.cib.option.OptionGroup;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.check.ClusterNames;
 import io.rulemaker.rules.check.NameKind;
+import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class PolicyWarnings {
   public static ClusterNames addNames(ClusterNames names, Cluster cluster) {
     names.add(NameKind.NODE, cluster.nodes.stream().map(node -> node.name).toList());
     names.add(NameKind.RESOURCE, ResourceNames.all(cluster));
+    names.add(NameKind.PROMOTABLE_RESOURCE, promotable(cluster));
     names.add(
         NameKind.AGENT,
         cluster.primitives().stream().map(each -> each.config.agent().toString()).toList());
@@ -46,6 +49,17 @@ public final class PolicyWarnings {
     names.add(NameKind.CLUSTER_OPTION, optionNames(OptionGroup.clusterProperties()));
     cluster.cib.walk(element -> add(names, element));
     return names;
+  }
+
+  private static List<String> promotable(Cluster cluster) {
+    return cluster.resourcesById.values().stream()
+        .filter(
+            each ->
+                each instanceof Bundle bundle
+                    ? bundle.inner() != null && bundle.inner().isInPromotableClone()
+                    : each.isInPromotableClone())
+        .flatMap(each -> Stream.of(each.id, InstanceIds.stripInstanceNumber(each.id)))
+        .toList();
   }
 
   private static List<String> optionNames(List<OptionDefinition> options) {
