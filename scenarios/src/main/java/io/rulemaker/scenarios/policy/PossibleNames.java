@@ -6,17 +6,23 @@ import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.check.AllowedValues;
+import io.rulemaker.rules.check.PolicySummary;
 import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.place.NodeBan;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +33,7 @@ import org.jspecify.annotations.NullMarked;
 final class PossibleNames {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern STRING = Pattern.compile("//.*|\"([^\"\n]*)\"|'([^'\n]*)'");
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
   private static final Set<String> FREE_TEXT = Set.of("source", "reason");
   private static final String ANY = "";
 
@@ -34,6 +41,8 @@ final class PossibleNames {
   private final Map<String, Set<String>> names = new HashMap<>();
 
   private final Set<String> literals = new HashSet<>();
+  private final List<PolicySummary.Conclusion> conclusions = new ArrayList<>();
+  private boolean overridesBuiltIn;
   private boolean bansAllNodes;
 
   PossibleNames(PolicySet policies) {
@@ -42,7 +51,9 @@ final class PossibleNames {
 
   private void addPolicies(UserPolicies user) {
     user.sources().forEach(source -> addLiterals(source.text()));
-    if (!user.changes().isEmpty()) {
+    conclusions.addAll(user.conclusions());
+    overridesBuiltIn = !user.changes().isEmpty();
+    if (overridesBuiltIn) {
       BuiltInTexts.all().values().forEach(this::addLiterals);
     }
     bansAllNodes =
@@ -104,7 +115,7 @@ final class PossibleNames {
     }
     if (known.contains(text)
         || text.isEmpty()
-        || FREE_TEXT.contains(component)
+        || (isComputedText(type, component) && hasOnlyKnownWords(text, known))
         || (bansAllNodes && type == NodeBan.class && kind.equals("node"))
         || (words == null && isJoined(text, known))) {
       return Optional.empty();
@@ -120,6 +131,28 @@ final class PossibleNames {
                 kind.equals(ANY) ? component : kind,
                 text,
                 WordSuggester.proposal(text, known, remedy)));
+  }
+
+  private boolean isComputedText(Class<?> type, String component) {
+    return FREE_TEXT.contains(component)
+        && (overridesBuiltIn
+            || conclusions.stream()
+                .anyMatch(
+                    each ->
+                        each.type().equals(type.getSimpleName())
+                            && !each.constants().containsKey(component)));
+  }
+
+  /** Ignores case, digits and punctuation, which a rule may compute. */
+  private static boolean hasOnlyKnownWords(String text, Set<String> known) {
+    Set<String> words = known.stream().flatMap(PossibleNames::words).collect(Collectors.toSet());
+    return words(text).allMatch(words::contains);
+  }
+
+  private static Stream<String> words(String text) {
+    // In a format string, a conversion such as %d may precede a word.
+    String plain = text.toLowerCase(Locale.ROOT).replaceAll("%[\\d.$]*[sdf]", " ");
+    return WORD.matcher(plain).results().map(MatchResult::group);
   }
 
   /** Returns whether a rule can build a name by adding a literal to another, as in $id + "-ip". */

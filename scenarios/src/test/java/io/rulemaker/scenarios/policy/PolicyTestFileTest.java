@@ -146,4 +146,23 @@ class PolicyTestFileTest {
         List.of(failures),
         failureCounts(policy, "- given: [ClusterNode: {name: n1}]\n  never: [" + never + "]\n"));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\"slow\" | slwo | 1",
+        "\"slow\" | slow | 0",
+        "\"slow disk\" | disk slow | 1",
+        "$n + \" is slow for \" + 5 + \"s\" | n1 is slwo for 5s | 1",
+        "$n + \" is slow for \" + 5 + \"s\" | n1 is slow for 6s | 0"
+      })
+  void failsIfForbiddenSourceCannotExist(String source, String never, int failures)
+      throws Exception {
+    String policy =
+        PolicyReplay.rule(
+            "ClusterNode( $n : name, online )", "LocationScore( \"web\", $n, 5, " + source + " )");
+    String cases = "- given: [ClusterNode: {name: n1}]\n  never: [LocationScore: {source: %s}]\n";
+    assertEquals(List.of(failures), failureCounts(policy, cases.formatted(never)));
+  }
 }
