@@ -218,4 +218,14 @@ class MoveLimitTest {
         "operation-fails: {resource: d, operation: stop}",
         event + ", expect: {order: [stop b on n3, start b, stop c on n3, start c]}");
   }
+
+  @Test
+  void fenceDeviceIsExempt() throws Exception {
+    passes(
+        directory,
+        GUESTS + preferences("power"),
+        limit(0, ""),
+        "expect: {running: {a: n3, power: n3}}",
+        BETTER + ", expect: {running: {a: n3, power: n2}}");
+  }
 }
