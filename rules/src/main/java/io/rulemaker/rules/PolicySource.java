@@ -93,8 +93,21 @@ public record PolicySource(String file, String text) {
    * @throws PolicyException if a path cannot be read, or two files have the same name
    */
   public static List<PolicySource> read(List<Path> paths) throws PolicyException {
-    List<PolicySource> sources = new ArrayList<>();
     List<String> problems = new ArrayList<>();
+    List<PolicySource> sources = read(paths, problems);
+    if (!problems.isEmpty()) {
+      throw new PolicyException(problems);
+    }
+    return sources;
+  }
+
+  /** Returns the files that {@link #read(List)} does not reject, so that they can be checked. */
+  public static List<PolicySource> readable(List<Path> paths) {
+    return read(paths, new ArrayList<>());
+  }
+
+  private static List<PolicySource> read(List<Path> paths, List<String> problems) {
+    List<PolicySource> sources = new ArrayList<>();
     Map<Path, Path> byName = new HashMap<>();
     for (Path path : paths) {
       for (Path file : expand(path, problems)) {
@@ -103,6 +116,7 @@ public record PolicySource(String file, String text) {
           problems.add(
               "%s:1: '%s' has the same name, which identifies a policy; rename one file, or specify only one"
                   .formatted(file, earlier));
+          continue;
         }
         try {
           // A syntax error would quote whichever private file the link leads to.
@@ -118,9 +132,6 @@ public record PolicySource(String file, String text) {
           problems.add(describe(file, e));
         }
       }
-    }
-    if (!problems.isEmpty()) {
-      throw new PolicyException(problems);
     }
     return sources;
   }

@@ -92,7 +92,7 @@ public final class ScenarioReader {
   /**
    * Reads a scenario file.
    *
-   * @throws ScenarioException with a message of the form {@code file:line: problem; remedy}
+   * @throws ScenarioException with one line for each mistake, as {@code file:line: problem; remedy}
    */
   public static Scenario read(Path path) throws ScenarioException {
     return read(path, file -> {});
@@ -104,8 +104,13 @@ public final class ScenarioReader {
    * @param references receives each path before it is read, even if it does not exist
    */
   public static Scenario read(Path path, Consumer<Path> references) throws ScenarioException {
+    YamlFile yaml;
     try {
-      YamlFile yaml = RepeatedSteps.expand(path, ForeignFiles.readYaml(path));
+      yaml = RepeatedSteps.expand(path, ForeignFiles.readYaml(path));
+    } catch (YamlException e) {
+      throw new ScenarioException(e.getMessage(), e);
+    }
+    try {
       Written written = yaml.bind(Written.class);
       written.references().map(path.toAbsolutePath()::resolveSibling).forEach(references);
       Scenario scenario = toScenario(path, written, yaml);
@@ -114,7 +119,7 @@ public final class ScenarioReader {
       }
       return scenario;
     } catch (YamlException e) {
-      throw new ScenarioException(e.getMessage(), e);
+      throw InvalidSteps.report(path, yaml, e);
     }
   }
 
@@ -248,12 +253,16 @@ public final class ScenarioReader {
         ms(written.reboot(), usual.rebootMs()));
   }
 
-  private static List<Step> steps(List<WrittenStep> written, YamlFile yaml) throws YamlException {
+  static List<Expectation> expectations(WrittenStep step, YamlFile yaml, String at)
+      throws YamlException {
+    return step.expect() == null ? List.of() : step.expect().toExpectations(yaml, at + "/expect");
+  }
+
+  static List<Step> steps(List<WrittenStep> written, YamlFile yaml) throws YamlException {
     List<Step> steps = new ArrayList<>();
     for (WrittenStep step : written) {
       String at = "/steps/" + steps.size();
-      List<Expectation> expected =
-          step.expect() == null ? List.of() : step.expect().toExpectations(yaml, at + "/expect");
+      List<Expectation> expected = expectations(step, yaml, at);
       if (step.actions().isEmpty() && expected.isEmpty()) {
         throw yaml.error(
             at, "the step has no action and no expectation; add one or remove the step");

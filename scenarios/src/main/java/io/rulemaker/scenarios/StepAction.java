@@ -6,6 +6,21 @@ import java.util.Map;
 /** An action in a scenario step. */
 public sealed interface StepAction {
 
+  /** Returns the action's list of nodes; empty if it has none. */
+  default List<String> nodes() {
+    return List.of();
+  }
+
+  /** Returns the action's single node; null if it has none. */
+  default String node() {
+    return null;
+  }
+
+  /** Returns the action's single resource; null if it has none. */
+  default String resource() {
+    return null;
+  }
+
   /** Powers off nodes simultaneously. */
   record LoseNodes(List<String> nodes) implements StepAction {}
 

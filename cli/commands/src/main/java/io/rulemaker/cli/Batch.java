@@ -68,7 +68,7 @@ final class Batch {
   /** Prints a warning, unless it has been printed. */
   void warn(String text) {
     if (printed.add(text)) {
-      console.warn(text);
+      console.warning(text);
     }
   }
 

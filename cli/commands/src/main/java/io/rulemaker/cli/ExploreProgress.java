@@ -71,6 +71,11 @@ final class ExploreProgress implements Explorer.Progress {
     console.error("Saved " + file);
   }
 
+  @Override
+  public void configurationError(String message) {
+    console.warning(message);
+  }
+
   List<Failure> failures() {
     return failures;
   }

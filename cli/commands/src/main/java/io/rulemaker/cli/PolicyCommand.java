@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
@@ -77,22 +78,40 @@ final class PolicyCommand {
           Path cluster)
       throws CibException {
     output.rejectXml();
-    List<PolicySource> sources = EffectivePolicies.read(files);
+    List<PolicySource> sources;
+    try {
+      sources = EffectivePolicies.read(files);
+    } catch (AdminException unreadable) {
+      try {
+        validate(PolicySource.readable(files), cluster, output.console);
+      } catch (AdminException invalid) {
+        throw unreadable
+            .kind()
+            .exception(invalid, "%s\n%s", unreadable.getMessage(), invalid.getMessage());
+      }
+      throw unreadable;
+    }
+    int rules = validate(sources, cluster, output.console);
+    output.show(
+        Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
+  }
+
+  /** Prints the warnings about policies, and returns their number of rules. */
+  private static int validate(List<PolicySource> sources, Path cluster, Console console)
+      throws CibException {
     if (cluster != null) {
       Element cib = ClusterFile.read(cluster, Status.NODES_UP);
-      SchemaUpgrade.upgrade(cib, output.console::error);
+      SchemaUpgrade.upgrade(cib, console::error);
       ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.nowSeconds());
       EffectivePolicies.check(sources, set -> new Scheduler(set).readConfiguration(snapshot))
-          .forEach(output.console::error);
+          .forEach(console::warning);
     }
     Optional<UserPolicies> user =
         EffectivePolicies.requireAnnotations(EffectivePolicies.of(sources)).user();
     if (cluster == null) {
-      user.ifPresent(each -> each.warnings().forEach(output.console::error));
+      user.ifPresent(each -> each.warnings().forEach(console::warning));
     }
-    int rules = user.map(UserPolicies::size).orElse(0);
-    output.show(
-        Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
+    return user.map(UserPolicies::size).orElse(0);
   }
 
   @Command(

@@ -215,7 +215,7 @@ final class PolicyTestCommand implements Callable<Integer> {
         return switch (ProjectFiles.contentOf(file)) {
           case POLICY -> checkPolicy(ProjectFiles.absolute(file));
           case UNIT_TESTS -> runUnitTests(file, ProjectFiles.policiesOf(file, root), read);
-          case SCENARIO -> runScenario(ScenarioReader.read(file, read::add));
+          case SCENARIO -> runScenario(ScenarioInput.read(file, read::add));
           case OTHER_YAML ->
               () -> {
                 String reason = "neither tests nor a scenario";
@@ -277,8 +277,9 @@ final class PolicyTestCommand implements Callable<Integer> {
               fired);
       return () -> {
         covered.addAll(fired.rules());
-        result.warnings().forEach(output.console::warn);
+        result.warnings().forEach(output.console::warning);
         result.fileWarnings().forEach(batch::warn);
+        result.configurationErrors().forEach(batch::warn);
         add(result.file(), result.title(), JUnitReport.failures(result));
       };
     }

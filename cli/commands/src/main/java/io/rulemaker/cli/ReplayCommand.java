@@ -18,7 +18,6 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
-import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
@@ -167,6 +166,7 @@ final class ReplayCommand implements Callable<Integer> {
         return () -> {
           lines.forEach(output::progress);
           result.fileWarnings().forEach(batch::warn);
+          result.configurationErrors().forEach(batch::warn);
           finish(JUnitReport.ofScenario(result));
         };
       } catch (ScenarioException | RuntimeException e) {
@@ -183,7 +183,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ReplayResult replayScenario() throws ScenarioException {
-      Scenario scenario = ScenarioReader.read(file, inputs::add);
+      Scenario scenario = ScenarioInput.read(file, inputs::add);
       Preloader.await();
       PolicySet active =
           batch.policies(

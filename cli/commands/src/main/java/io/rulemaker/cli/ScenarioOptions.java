@@ -5,7 +5,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
-import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scenarios.replay.ScenarioInput;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -51,7 +50,7 @@ final class ScenarioOptions {
     if (step != null && decision != null) {
       throw INVALID_ARGUMENT.exception("Specify either --step or --decision, not both.");
     }
-    Scenario scenario = ScenarioReader.read(file);
+    Scenario scenario = ScenarioInput.read(file, unused -> {});
     PolicySet policies = input.policies(ScenarioInput.sources(scenario));
     int number =
         decision != null ? decision : Objects.requireNonNullElse(step, scenario.steps().size());
@@ -64,6 +63,7 @@ final class ScenarioOptions {
           "The scenario does not complete %s %s; see 'rulemaker replay %s'.",
           decision != null ? "decision" : "step", number, file);
     }
+    found.get().configurationErrors().forEach(input.output.console::warning);
     PolicyRecord.of(found.get().cluster().cib())
         .disabled()
         .forEach(policy -> input.output.console.error(policy.summary()));

@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -119,5 +120,50 @@ class SharedPolicyCheckTest extends CommandInDirectory {
     write("cluster.crm", CLUSTER + "# crm configure location l web -inf: n1\n");
     run(0, "replay", "-q", write("a.yaml", "cluster: cluster.crm\nsteps: [wait: 1d]"));
     assertMentionsOnce("Ignored line 4");
+  }
+
+  @Test
+  void marksWarnings() throws IOException {
+    writeScenarios();
+    String policy = write("typos.drl", TYPOS);
+    run(0, "policy", "test", directory.toString());
+    assertMentions("warning: " + policy + ":3: ");
+    run(0, "policy", "check", "-x", write("cluster.crm", CLUSTER), policy);
+    assertMentions("warning: " + policy + ":3: ");
+  }
+
+  @Test
+  void warnsAboutPromotionOfResourceThatIsNotPromotable() throws IOException {
+    String cluster =
+        write(
+            "cluster.crm",
+            CLUSTER + "primitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true\n");
+    String policy =
+        write(
+            "a.drl",
+            """
+            rule "a" when then
+                insertLogical( new PromotionPreference( "web", "n1", 5, "x" ) );
+                insertLogical( new PromotionVeto( "web", "x" ) );
+                insertLogical( new PromotionPreference( "db", "n1", 5, "x" ) );
+                insertLogical( new PromotionVeto( "dbs", "x" ) );
+                insertLogical( new PromotionVeto( "dbz", "x" ) );
+            end
+            """);
+    run(0, "policy", "check", "-x", cluster, policy);
+    assertMentionsOnce(
+        ":2: resource 'web' is not promotable", ":3: resource 'web' is not promotable", "'dbz'");
+    assertEquals(4, output.lines().count(), output);
+  }
+
+  @Test
+  void unreadableFileDoesNotHideTheMistakesOfOthers() throws IOException {
+    writeScenarios();
+    write("a.drl", TYPOS, UTF_16);
+    write("b.drl", "rule b when Qourum() then end");
+    run(78, "policy", "check", directory.toString());
+    assertMentionsOnce("a.drl: not UTF-8", "Qourum");
+    run(78, "replay", directory.resolve("a.yaml").toString());
+    assertMentionsOnce("a.drl: not UTF-8", "Qourum");
   }
 }

@@ -47,6 +47,9 @@ public final class Explorer {
     /** Called before each run. Returns whether the search continues. */
     boolean continues(int completedRuns, int findings);
 
+    /** Called before the first run with each error in the starting point's configuration. */
+    default void configurationError(String message) {}
+
     /** Called before the steps of a new failure are shrunk. */
     void shrinking(int run, String expected, int steps);
 
@@ -114,6 +117,7 @@ public final class Explorer {
    */
   public Result search() throws ScenarioException {
     Run baseline = runOf(start.steps()).on(scenario, policies);
+    baseline.configurationErrors().forEach(progress::configurationError);
     record(baseline, 0);
     Set<String> neverRan = new TreeSet<>(baseline.neverRan());
     Map<String, Integer> intended = new TreeMap<>();

@@ -15,6 +15,7 @@ import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
+import io.rulemaker.scenarios.replay.ReplayResult;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.simulator.InvariantViolation;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class Run implements ReplayListener {
   private final List<ObjectNode> steps = new ArrayList<>();
   private final Set<String> intendedOutages = new TreeSet<>();
   private final Set<String> neverRan = new TreeSet<>();
+  private List<String> configurationErrors = List.of();
   private Check failure;
   private Cluster lastState;
 
@@ -94,6 +96,15 @@ final class Run implements ReplayListener {
   @Override
   public void intendedOutage(String service) {
     intendedOutages.add(service);
+  }
+
+  @Override
+  public void over(ReplayResult result) {
+    configurationErrors = result.configurationErrors();
+  }
+
+  List<String> configurationErrors() {
+    return configurationErrors;
   }
 
   Optional<Check> failure() {

@@ -14,6 +14,7 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.common.yaml.YamlWriter;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.ForeignFiles;
+import io.rulemaker.scenarios.InvalidSteps;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.RepeatedSteps;
 import io.rulemaker.scenarios.Scenario;
@@ -87,7 +88,12 @@ public final class StartingPoint {
   public static StartingPoint ofScenario(Path file, Invariants invariants)
       throws YamlException, ScenarioException {
     YamlFile yaml = RepeatedSteps.expand(file, ForeignFiles.readYaml(file));
-    Scenario scenario = ScenarioReader.bind(file, yaml);
+    Scenario scenario;
+    try {
+      scenario = ScenarioReader.bind(file, yaml);
+    } catch (YamlException e) {
+      throw ScenarioInput.withUnknownNames(InvalidSteps.report(file, yaml, e));
+    }
     if (invariants != null && yaml.has("/" + INVARIANTS)) {
       throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");
     }

@@ -150,6 +150,9 @@ public final class Replay {
             watcher.disabledPolicies(),
             watcher.policyProblems(),
             warnings.all(scenario),
+            watcher.configurationErrors().stream()
+                .map(problem -> scenario.file() + ": configuration " + problem)
+                .toList(),
             timeMs());
     listener.fired(cluster.firedRules());
     listener.over(result);
@@ -339,7 +342,8 @@ public final class Replay {
           .ifPresent(check -> report(number, check));
       awaitDelayedEffects(step);
     } catch (InapplicableStepException e) {
-      throw invalid(step.line(), e);
+      ScenarioException error = invalid(step.line(), e);
+      throw UnknownNames.mayAddNames(step.actions()) ? error : withLaterNames(error, step, number);
     }
   }
 
@@ -360,6 +364,14 @@ public final class Replay {
 
   private ScenarioException invalid(int line, InapplicableStepException e) {
     return new ScenarioException(scenario.file() + ":" + line + ": " + e.getMessage(), e);
+  }
+
+  /** Adds the unknown names in the expectations of a step, and in the steps after it. */
+  private ScenarioException withLaterNames(ScenarioException error, Step step, int number) {
+    List<Step> unchecked = new ArrayList<>();
+    unchecked.add(new Step(step.line(), step.name(), List.of(), step.expected()));
+    scenario.steps().stream().skip(number).forEach(unchecked::add);
+    return UnknownNames.addTo(error, scenario.file(), unchecked, names);
   }
 
   private void checkStep(Step step, int number, View view) throws ScenarioException {
@@ -389,7 +401,7 @@ public final class Replay {
       try {
         names.check(expectation);
       } catch (InapplicableStepException e) {
-        throw invalid(expectation.line(), e);
+        throw withLaterNames(invalid(expectation.line(), e), step, number);
       }
       checks++;
       report(number, checker.check(expectation));

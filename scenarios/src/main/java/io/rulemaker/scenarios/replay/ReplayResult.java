@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param disabledPolicies the policy files that failed, whether or not that was expected
  * @param policyProblems the conclusions of policies that conflict or are invalid, one line each
  * @param fileWarnings the likely mistakes in the policies and the configuration
+ * @param configurationErrors what the scheduler rejected or replaced with a default, one line each
  * @param virtualMs the elapsed virtual time, in ms
  */
 public record ReplayResult(
@@ -29,6 +30,7 @@ public record ReplayResult(
     List<DisabledPolicy> disabledPolicies,
     List<String> policyProblems,
     List<String> fileWarnings,
+    List<String> configurationErrors,
     long virtualMs) {
 
   /** An unmet expectation, with its line in the scenario file and the number of its step. */

@@ -6,6 +6,7 @@ import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.simulator.VirtualCluster;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,8 +14,10 @@ import java.util.Optional;
  *
  * @param cluster the leader's CIB and time
  * @param policies the policies that are active at that moment
+ * @param configurationErrors see {@link ReplayResult#configurationErrors}
  */
-public record ReplaySnapshot(ClusterSnapshot cluster, PolicySet policies) {
+public record ReplaySnapshot(
+    ClusterSnapshot cluster, PolicySet policies, List<String> configurationErrors) {
 
   /**
    * Replays a scenario with the given policies until it has converged after a step.
@@ -56,12 +59,12 @@ public record ReplaySnapshot(ClusterSnapshot cluster, PolicySet policies) {
     }
 
     Optional<ReplaySnapshot> run(PolicySet policies) throws ScenarioException {
-      Replay.run(scenario, policies, this, this);
+      ReplayResult result = Replay.run(scenario, policies, this, this);
       if (found == null || virtual == null) {
         return Optional.empty();
       }
       PolicySet active = virtual.scheduler(found.cib()).readConfiguration(found).policies;
-      return Optional.of(new ReplaySnapshot(found, active));
+      return Optional.of(new ReplaySnapshot(found, active, result.configurationErrors()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.rulemaker.controller.report.Cause;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.simulator.ActualState;
@@ -33,6 +34,7 @@ final class ReplayWatcher implements Watcher {
   private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
   private int drainedPolicies;
   private final Set<String> policyProblems = new LinkedHashSet<>();
+  private final Set<Problem> configurationErrors = new LinkedHashSet<>();
 
   /** The members that each running node last saw. */
   private final Map<String, List<String>> views = new TreeMap<>();
@@ -91,12 +93,19 @@ final class ReplayWatcher implements Watcher {
     return List.copyOf(policyProblems);
   }
 
+  List<Problem> configurationErrors() {
+    return List.copyOf(configurationErrors);
+  }
+
   @Override
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.Decided answer) {
       listener.deciding(decisions + 1, inputs.get(node));
       reasons = cluster.reasonsOf(answer.decision());
       policyProblems.addAll(ReplayResult.policyProblemsOf(answer.decision()));
+      answer.decision().problems().stream()
+          .filter(each -> each.severity() == Problem.Severity.ERROR && !each.isCausedByPolicy())
+          .forEach(configurationErrors::add);
     } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
       views.put(node, viewed.view().members());

@@ -11,6 +11,9 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import java.nio.file.Path;
@@ -20,6 +23,34 @@ import java.util.function.Consumer;
 /** Loads the configuration and the policies that a scenario refers to. */
 public final class ScenarioInput {
   private ScenarioInput() {}
+
+  /**
+   * Like {@link ScenarioReader#read(Path, Consumer)}, but an error also lists the unknown names in
+   * the valid steps.
+   */
+  public static Scenario read(Path file, Consumer<Path> references) throws ScenarioException {
+    try {
+      return ScenarioReader.read(file, references);
+    } catch (ScenarioException e) {
+      throw withUnknownNames(e);
+    }
+  }
+
+  /** Adds the unknown names in the valid part of a scenario to the error about the rest. */
+  public static ScenarioException withUnknownNames(ScenarioException error) {
+    Scenario valid = error.validPart().orElse(null);
+    if (valid == null) {
+      return error;
+    }
+    KnownNames names = new KnownNames();
+    try {
+      ClusterSnapshot snapshot = new ClusterSnapshot(cib(valid.clusterName(), valid.cluster()), 0);
+      names.addAll(new Scheduler(PolicySet.builtIn()).observe(snapshot));
+    } catch (ScenarioException e) {
+      return new ScenarioException(error.getMessage() + "\n" + e.getMessage(), error);
+    }
+    return UnknownNames.addTo(error, valid.file(), valid.steps(), names);
+  }
 
   /**
    * Loads a configuration and upgrades its schema. Parses {@code inline}, or reads the file {@code
@@ -71,15 +102,21 @@ public final class ScenarioInput {
   /** Like {@link #sources(Scenario)}, with other files, which are relative to the scenario. */
   static List<PolicySource> sources(Scenario scenario, List<String> files)
       throws ScenarioException {
+    List<Path> paths =
+        files.stream()
+            .map(Path.of(scenario.file()).toAbsolutePath()::resolveSibling)
+            .map(Path::normalize)
+            .toList();
     try {
-      List<Path> paths =
-          files.stream()
-              .map(Path.of(scenario.file()).toAbsolutePath()::resolveSibling)
-              .map(Path::normalize)
-              .toList();
       return PolicySource.replace(scenario.inlinePolicies(), PolicySource.read(paths));
-    } catch (PolicyException e) {
-      throw new ScenarioException(e.report(), e);
+    } catch (PolicyException unreadable) {
+      try {
+        compile(PolicySource.readable(paths));
+      } catch (ScenarioException invalid) {
+        unreadable.addSuppressed(invalid);
+        throw new ScenarioException(unreadable.report() + "\n" + invalid.getMessage(), unreadable);
+      }
+      throw new ScenarioException(unreadable.report(), unreadable);
     }
   }
 }

@@ -46,6 +46,11 @@ public record Console(PrintWriter out, PrintWriter err) {
     error(Program.NAME + ": " + text);
   }
 
+  /** Writes a line to standard error, marked as a problem that does not fail the command. */
+  public void warning(String text) {
+    error("warning: " + text);
+  }
+
   /**
    * Asks the user for a confirmation.
    *
