@@ -114,14 +114,14 @@ public final class ClusterIncidents {
     List<Incidents> others = replies.stream().flatMap(each -> incidentsIn(each).stream()).toList();
     Map<String, Incident> byId = new TreeMap<>(Comparator.reverseOrder());
     List<Incidents> all = Stream.concat(Stream.of(own), others.stream()).toList();
-    own.incidents().stream()
-        .filter(each -> !isRefuted(each, all))
-        .forEach(each -> byId.put(each.id(), each));
     List<Incident> foreign =
         others.stream()
             .flatMap(each -> each.incidents().stream())
             .filter(each -> !isRefuted(each, all))
             .toList();
+    own.incidents().stream()
+        .filter(each -> !isRefuted(each, all) && !isSuperseded(each, own, foreign))
+        .forEach(each -> byId.put(each.id(), each));
     for (Incident incident : foreign) {
       if (!hasGaps(incident)) {
         byId.merge(incident.id(), incident, (known, other) -> hasGaps(known) ? other : known);
@@ -163,6 +163,17 @@ public final class ClusterIncidents {
                         .noneMatch(each -> each.fromMs() <= middleMs && middleMs <= each.toMs()))
             .count();
     return IncidentFinder.isInferred(incident) && 2 * unaware > peers.memberCount();
+  }
+
+  /** Returns whether this member saw part of an incident that only others have recorded whole. */
+  private static boolean isSuperseded(Incident incident, Incidents own, List<Incident> foreign) {
+    List<Incident> whole =
+        foreign.stream()
+            .filter(other -> !hasGaps(other) && (other.ongoing() || !incident.ongoing()))
+            .filter(
+                other -> own.incidents().stream().noneMatch(each -> each.id().equals(other.id())))
+            .toList();
+    return hasGaps(incident) && overlaps(incident, whole);
   }
 
   private static boolean overlaps(Incident incident, Collection<Incident> others) {

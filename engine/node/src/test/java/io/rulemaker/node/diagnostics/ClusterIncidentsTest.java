@@ -145,4 +145,11 @@ class ClusterIncidentsTest implements ClusterIncidents.Peers {
     connected = Set.of("n2", "n3");
     assertEquals(List.of("b", "a"), summaries(null));
   }
+
+  @Test
+  void omitsItsOwnPartialViewOfAnIncidentThatAnotherMemberSaw() {
+    records.put("n1", List.of(incident(1, "n2 was lost", false), incident(99, "alone", false)));
+    records.put("n2", List.of(incident(0, "n1 was lost", true)));
+    assertEquals(List.of("alone", "n1 was lost"), summaries(null));
+  }
 }
