@@ -169,9 +169,10 @@ final class DemoFiles {
     }
     Files.createDirectories(file(name).getParent(), PrivateFiles.DIRECTORY_PERMISSIONS);
     DurableFile.create(file(name), text.getBytes(UTF_8), DurableFile.Access.PRIVATE);
+    // As root, a preview runs the agents as another user. The directory keeps them private.
     return Files.setPosixFilePermissions(
         file(name),
-        PosixFilePermissions.fromString(text.startsWith("#!") ? "rwx------" : "rw-------"));
+        PosixFilePermissions.fromString(text.startsWith("#!") ? "rwxr-xr-x" : "rw-------"));
   }
 
   private static String host(String node) {
