@@ -23,8 +23,11 @@ import io.rulemaker.node.tools.CommandParser;
 import io.rulemaker.node.tools.HostedCommands;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -40,6 +43,12 @@ import picocli.CommandLine.ParseResult;
 final class TypedCommand implements LiveConnector {
   /** The commands that may be typed, besides the configuration statements. */
   static final List<String> COMMANDS = BundledFiles.rows(TypedCommand.class, "typed-commands");
+
+  /** Where the console shows the result of a command that may not be typed, by command. */
+  static final Map<String, String> PAGES =
+      BundledFiles.rows(TypedCommand.class, "console-pages").stream()
+          .map(row -> row.split(": ", 2))
+          .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> row[1]));
 
   private final LiveConnection member;
   private final Caller caller;
@@ -80,16 +89,25 @@ final class TypedCommand implements LiveConnector {
             return help;
           }
           try {
-            requireSupported(result);
+            requireSupported(result, typed);
           } catch (AdminException e) {
             return CommandErrorHandling.report(e, console);
           }
           return strategy.execute(result);
         });
+    // The arguments of a command that is not available do not matter.
+    CommandLine.IParameterExceptionHandler usage = commandLine.getParameterExceptionHandler();
+    commandLine.setParameterExceptionHandler(
+        (error, arguments) -> {
+          CommandSpec command = error.getCommandLine().getCommandSpec();
+          return isRefused(command) && command.subcommands().isEmpty()
+              ? CommandErrorHandling.report(refusal(command, typed), console)
+              : usage.handleParseException(error, arguments);
+        });
     return commandLine.execute(CommandRegistry.withDefaultSubcommand(commandLine, words));
   }
 
-  private static void requireSupported(ParseResult root) {
+  private static void requireSupported(ParseResult root, List<String> typed) {
     ParseResult result = root;
     while (result.hasSubcommand()) {
       result = result.subcommand();
@@ -98,9 +116,8 @@ final class TypedCommand implements LiveConnector {
     if (command.parent() == null) {
       return; // The command line reports that the command is missing.
     }
-    String name = command.qualifiedName().substring(HostedCommands.PROGRAM.length() + 1);
-    if (!COMMANDS.contains(name) && !(command.userObject() instanceof DefineCommand)) {
-      throw unsupported("'" + name + "'");
+    if (isRefused(command)) {
+      throw refusal(command, typed);
     }
     for (OptionSpec option : result.matchedOptions()) {
       String flag = option.longestName();
@@ -108,12 +125,36 @@ final class TypedCommand implements LiveConnector {
         throw unsupported("The option " + flag);
       }
     }
-    if (name.startsWith("recipe ") && result.hasMatchedPositional(0)) {
+    if (name(command).startsWith("recipe ") && result.hasMatchedPositional(0)) {
       String recipe = result.matchedPositionalValue(0, "");
       if (Recipe.isFile(recipe)) {
         throw unsupported("A recipe file");
       }
     }
+  }
+
+  private static String name(CommandSpec command) {
+    return command.qualifiedName().substring(HostedCommands.PROGRAM.length() + 1);
+  }
+
+  private static boolean isRefused(CommandSpec command) {
+    return command.parent() != null
+        && !COMMANDS.contains(name(command))
+        && !(command.userObject() instanceof DefineCommand);
+  }
+
+  /** Names a command with the aliases that were typed, and the page that replaces it. */
+  private static AdminException refusal(CommandSpec command, List<String> typed) {
+    Deque<String> words = new ArrayDeque<>();
+    for (CommandSpec each = command; each.parent() != null; each = each.parent()) {
+      words.push(typed.stream().filter(each.names()::contains).findFirst().orElse(each.name()));
+    }
+    String what = "'" + String.join(" ", words) + "'";
+    String page = PAGES.get(name(command));
+    return page == null
+        ? unsupported(what)
+        : INVALID_ARGUMENT.exception(
+            "%s is not available in the console. %s Or run the command in a shell.", what, page);
   }
 
   private static AdminException unsupported(String what) {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.live.DefineCommand;
 import io.rulemaker.node.tools.CommandParser;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -59,6 +61,11 @@ class TypedCommandTest {
           policy load none.drl         ! 64 ! not available in the console
           recipe show none.yml         ! 64 ! not available in the console
           recipe apply --yes none.yaml ! 64 ! not available in the console
+          agent list                   ! 64 ! 'agent list' is not available
+          explain                      ! 64 ! select it on the Cluster page
+          explain web                  ! 64 ! select it on the Cluster page
+          survive                      ! 64 ! Open the Failures page
+          quorum                       ! 0  ! Quorate:          Yes
           -f none.xml status           ! 64 ! Unknown option
           """)
   void printsWhatIsNoChange(String line, int exitCode, String text) {
@@ -109,13 +116,30 @@ class TypedCommandTest {
   void everyListedCommandExists() {
     PrintWriter none = new PrintWriter(new StringWriter());
     CommandLine root = Main.allCommands(new Console(none, none));
-    for (String name : TypedCommand.COMMANDS) {
+    for (String name : Iterables.concat(TypedCommand.COMMANDS, TypedCommand.PAGES.keySet())) {
       CommandLine command = root;
       for (String word : name.split(" ", -1)) {
         command = command.getSubcommands().get(word);
         assertNotNull(command, name);
       }
       assertEquals("rulemaker " + name, command.getCommandSpec().qualifiedName());
+    }
+  }
+
+  @Test
+  void refusesEveryOtherCommandByTheNameThatWasTyped() {
+    PrintWriter none = new PrintWriter(new StringWriter());
+    Main.allCommands(new Console(none, none)).getSubcommands().forEach(this::assertRefused);
+  }
+
+  private void assertRefused(String typed, CommandLine command) {
+    command.getSubcommands().forEach((word, child) -> assertRefused(typed + " " + word, child));
+    String name = command.getCommandSpec().qualifiedName().substring("rulemaker ".length());
+    if (command.getSubcommands().isEmpty()
+        && !TypedCommand.COMMANDS.contains(name)
+        && !(command.getCommand() instanceof DefineCommand)) {
+      String output = assertInstanceOf(CommandParser.Printed.class, parse(typed)).output();
+      assertTrue(output.contains("'" + typed + "' is not available in the console"), output);
     }
   }
 }
