@@ -119,4 +119,15 @@ class PreviewTest extends LiveConnectionTest {
   private static boolean startsOnN1(String summary) {
     return summary.lines().anyMatch(line -> line.matches(".*Start +new +\\( +n1 \\).*"));
   }
+
+  @Test
+  void dryRunStartsNothingWhereItsAgentIsMissing() {
+    cluster.onThisMachine = true;
+    String[] change = {"configure", "primitive", "new", "ocf:nobody:Nothing", "--dry-run"};
+    assertTrue(ok(change).matches("(?s).*Start +new +\\( +n2 \\).*"), output);
+
+    cluster.emptyHost = "n2";
+    assertFalse(ok(change).matches("(?s).*Start +new .*"), output);
+    assertFalse(output.contains("+location"), output);
+  }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.Admin;
@@ -9,6 +10,7 @@ import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
@@ -168,5 +170,16 @@ class UndoTest extends LiveConnectionTest {
     ok("configure", "undo");
 
     assertEquals("Reverted version 0.7 (Reverted version 0.6)", cluster.past.get(0).what());
+  }
+
+  @Test
+  void undoThatWouldCreateAnOrderingCycleDoesNotAdviseForce() {
+    ok("configure", "order", "first", "Mandatory:", "db", "web");
+    ok("configure", "delete", "first");
+    String deletion = CibVersion.of(cluster.cib).configuration();
+    ok("configure", "order", "second", "Mandatory:", "web", "db");
+    assertNotEquals(0, run("configure", "undo", "--change", deletion));
+    assertTrue(errors.contains("Cannot revert the change"), errors);
+    assertFalse(errors.contains("--force"), errors);
   }
 }

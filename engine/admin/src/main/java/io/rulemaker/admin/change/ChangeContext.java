@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -255,7 +256,8 @@ public final class ChangeContext {
       if (validation == Validation.FULL) {
         validate(state, edit.result(), attempt == 1);
       } else if (validation == Validation.STEP) {
-        new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
+        new ChangeValidator(state, analyzer, false, purpose, this::warn)
+            .validateStep(edit.result());
       }
       String origin = "rulemaker on " + state.node();
       Command.ChangeConfiguration command =
@@ -309,7 +311,8 @@ public final class ChangeContext {
   }
 
   private void validate(Reply.State state, Element configuration, boolean thorough) {
-    ChangeValidator validator = new ChangeValidator(state, analyzer, options.force(), this::warn);
+    ChangeValidator validator =
+        new ChangeValidator(state, analyzer, options.force(), purpose, this::warn);
     // Whoever applies a change lets its agents run as root. Inspecting one must be harmless.
     Supplier<InstalledAgents> agents =
         options.dryRun() || connection.isOffline()
@@ -317,7 +320,10 @@ public final class ChangeContext {
             : InstalledAgents::standard;
     validator.validate(configuration, thorough, connection.isOnThisMachine() ? agents : null);
     if (thorough && connection.isOnThisMachine() && !connection.isOffline()) {
-      validator.checkOtherMembers(connection, configuration);
+      Map<String, Reply.Missing> others = validator.checkOtherMembers(connection, configuration);
+      if (connection instanceof Preview preview) {
+        preview.assume(MissingAgent.ofNewResources(state, configuration, others));
+      }
     }
     if (checksSchema) {
       validator.checkSchema(configuration);

@@ -16,6 +16,7 @@ import io.rulemaker.analysis.verify.IntermediateStates;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
@@ -26,6 +27,7 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,9 +37,14 @@ import java.util.function.Supplier;
  * invalid configuration can be repaired step by step.
  *
  * @param force whether to downgrade errors to warnings
+ * @param purpose why the configuration changes, which determines the advice in a refusal
  */
 record ChangeValidator(
-    Reply.State state, Analyzer analyzer, boolean force, Consumer<String> warnings) {
+    Reply.State state,
+    Analyzer analyzer,
+    boolean force,
+    ChangePurpose purpose,
+    Consumer<String> warnings) {
 
   /**
    * Throws {@link AdminException} if the configuration introduces errors.
@@ -188,23 +195,29 @@ record ChangeValidator(
     }
   }
 
-  private static AdminException rejected(String problem) {
+  private AdminException rejected(String problem) {
+    if (purpose.kind() == ChangePurpose.Kind.UNDO) {
+      return INVALID_CONFIGURATION.exception(
+          "Cannot revert the change, because the result would be invalid: %s. Nothing was changed."
+              + " Revert the later changes that conflict with it first, or edit the configuration.",
+          problem);
+    }
     return INVALID_CONFIGURATION.exception(
         "Validation failed, nothing was changed: %s; use --force to apply the change anyway",
         problem);
   }
 
-  /** Warns about the agents of new resources that another member lacks. */
-  void checkOtherMembers(LiveConnection connection, Element configuration) {
+  /** Warns about the agents of new resources that another member lacks, and returns them. */
+  Map<String, Reply.Missing> checkOtherMembers(LiveConnection connection, Element configuration) {
     List<String> agents =
         MissingSoftware.agentsAdded(Cibs.configuration(state.cib()), configuration);
     String message =
         "warning: agent '%s' is not installed on %s (install it on every node that may run the resource)";
-    MissingSoftware.onOtherMembers(connection, state, agents, List.of(), unchecked -> {})
-        .forEach(
-            (member, missing) ->
-                missing
-                    .agents()
-                    .forEach(agent -> warnings.accept(message.formatted(agent, member))));
+    Map<String, Reply.Missing> members =
+        MissingSoftware.onOtherMembers(connection, state, agents, List.of(), unchecked -> {});
+    members.forEach(
+        (member, missing) ->
+            missing.agents().forEach(agent -> warnings.accept(message.formatted(agent, member))));
+    return members;
   }
 }

@@ -23,15 +23,19 @@ public final class MissingSoftware {
 
   /** Returns the agents of the resources that a {@code <configuration>} element adds. */
   public static List<String> agentsAdded(Element before, Element after) {
-    Set<String> existing =
-        AgentUse.of(before).stream().map(MissingSoftware::identity).collect(Collectors.toSet());
-    return AgentUse.of(after).stream()
-        .filter(use -> !existing.contains(identity(use)))
+    return usesAdded(before, after).stream()
         .map(AgentUse::agent)
         .filter(agent -> !agent.isRemoteConnection() && agent.isPossible())
         .map(AgentId::toString)
         .distinct()
         .toList();
+  }
+
+  /** Returns the resources that are new, or that have another agent. */
+  static List<AgentUse> usesAdded(Element before, Element after) {
+    Set<String> existing =
+        AgentUse.of(before).stream().map(MissingSoftware::identity).collect(Collectors.toSet());
+    return AgentUse.of(after).stream().filter(use -> !existing.contains(identity(use))).toList();
   }
 
   private static String identity(AgentUse use) {

@@ -31,6 +31,7 @@ final class Preview implements LiveConnection {
   private final Analyzer analyzer;
   private final long now = Cibs.nowSeconds();
   private final List<Event> events = new ArrayList<>();
+  private final List<MissingAgent> missingAgents = new ArrayList<>();
   private Reply.State state;
 
   /** Creates a preview that starts from the member's state at the time of the first request. */
@@ -55,13 +56,19 @@ final class Preview implements LiveConnection {
     return result.prediction();
   }
 
+  /** Keeps resources from starting in the simulation where their start would fail. */
+  void assume(List<MissingAgent> missing) {
+    missingAgents.addAll(missing);
+  }
+
   /** Returns the configuration version on which the preview is based; empty if it has read none. */
   Optional<String> baseVersion() {
     return Optional.ofNullable(state).map(read -> CibVersion.of(read.cib()).configuration());
   }
 
   private PreviewSimulation.Result simulate(Depth depth) {
-    return analyzer.run(new PreviewSimulation(state, now, List.copyOf(events), depth));
+    return analyzer.run(
+        new PreviewSimulation(state, now, List.copyOf(events), List.copyOf(missingAgents), depth));
   }
 
   @Override

@@ -23,7 +23,8 @@ import java.util.List;
  * @param state the cluster state before the first event
  * @param now the time of all decisions, in epoch seconds
  */
-record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth depth)
+record PreviewSimulation(
+    Reply.State state, long now, List<Event> events, List<MissingAgent> missingAgents, Depth depth)
     implements Analysis<PreviewSimulation.Result> {
 
   /** How much to compute. Each level includes the previous ones. */
@@ -55,12 +56,13 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth 
           event instanceof Event.ConfigurationChanged change
               ? Cibs.with(simulation.cib(), change.configuration())
               : simulation.cib();
-      simulation.submit(event, EffectivePolicies.after(state, after));
+      simulation.submit(withBans(event), EffectivePolicies.after(state, after));
     }
+    Element result = MissingAgent.withoutBans(simulation.cib(), missingAgents);
     return new Result(
-        simulation.cib(),
+        result,
         new ChangeResult.Prediction(
-            depth == Depth.ACTIONS ? List.of() : diff(simulation.cib()),
+            depth == Depth.ACTIONS ? List.of() : diff(result),
             simulation.actions(),
             simulation.reasons(),
             simulation.effects(),
@@ -69,6 +71,16 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth 
                 ? new ChangeResult.Survivability(verdict(state.cib()), verdict(simulation.cib()))
                 : null),
         depth == Depth.ACTIONS ? List.of() : SurvivalWarnings.between(state, simulation.cib()));
+  }
+
+  private Event withBans(Event event) {
+    return event instanceof Event.ConfigurationChanged change && !missingAgents.isEmpty()
+        ? new Event.ConfigurationChanged(
+            MissingAgent.withBans(change.configuration(), missingAgents),
+            change.what(),
+            change.origin(),
+            change.adminEpoch())
+        : event;
   }
 
   private List<String> diff(Element changed) {

@@ -4,6 +4,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.membership.ChangePurpose;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.Rebase;
@@ -35,7 +36,7 @@ public record RemoteChangeValidator(Reply.State state, Command.ChangeConfigurati
           "the change is based on version %s, but the current version is %s; read it and try again"
               .formatted(change.expected(), current));
     }
-    new ChangeValidator(state, Analyzer.IN_PROCESS, false, warning -> {})
+    new ChangeValidator(state, Analyzer.IN_PROCESS, false, ChangePurpose.EDIT, warning -> {})
         .validate(configuration, /* thorough= */ true, /* installed= */ null);
     return null;
   }
