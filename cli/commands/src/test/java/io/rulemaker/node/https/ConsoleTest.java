@@ -599,4 +599,26 @@ class ConsoleTest extends CommandsHttpsTest {
     browser.await("document.body.innerText.includes('リーダー')");
     browser.await("document.documentElement.lang === 'ja'");
   }
+
+  @Test
+  void translatesStatesAndTheReasonOfAVerdict() throws Exception {
+    open("alice", alicesToken);
+    String texts =
+        """
+        import('/console/messages.js').then(({setLanguage, translated}) => {
+          setLanguage('ja');
+          window.texts = ['standby (with active resources)', 'unclean (offline)', 'start',
+            'stop is not running', 'no service is running', 'anything else'].map(translated).join('|');
+          location.hash = '#/node/n1';
+        })""";
+    try {
+      browser.value(texts);
+      browser.awaitText("dialog h1 small", "オンライン");
+      assertEquals(
+          "スタンバイ (リソース稼働中)|要フェンス (オフライン)|起動中|stop が停止中|稼働中のサービスなし|anything else",
+          browser.value("texts").asText());
+    } finally {
+      browser.value("localStorage.clear()");
+    }
+  }
 }

@@ -250,6 +250,21 @@ class SharedConsoleTest extends CommandsHttpsTest {
     reload(first);
 
     first.await("[...document.querySelectorAll('input')].some(e => e.value === 'my-text')");
+    assertTrue(first.value(form + ".parentNode.open").asBoolean());
     assertFalse(first.value("JSON.stringify(sessionStorage)").asText().contains("my-password"));
+  }
+
+  @Test
+  void focusStaysInTheDialogWhenItsContentIsReplaced() throws Exception {
+    first.click(".node h2 a", "n1");
+    for (String label : List.of("Standby", "Cancel")) {
+      String button =
+          "[...document.querySelectorAll('dialog button')].find(e => e.innerText === '%s')"
+              .formatted(label);
+      first.await(button);
+      first.value(button + ".focus(); " + button + ".click()");
+      first.await("!" + button);
+      assertTrue(first.value("!!document.activeElement.closest('dialog')").asBoolean(), label);
+    }
   }
 }

@@ -4,7 +4,7 @@ import {commandButton} from './commands.js';
 import {resilienceText} from './failures.js';
 import {agentOutput} from './incidents.js';
 import {path} from './links.js';
-import {dateTime, has, t} from './messages.js';
+import {dateTime, has, t, translated} from './messages.js';
 
 /** A cause with more factors is shown as one abridged sentence. */
 const MAX_FACTORS = 6;
@@ -105,7 +105,7 @@ function nodeCard(status, node, matches, connected) {
       h('a', {href: path('node', node.name)}, node.name),
       !unknown && node.name === status.leader && h('small', {}, t('leader')),
       unknown ? h('small', {class: 'warn'}, t('unknown'))
-        : node.state !== 'online' && h('small', {class: online ? 'warn' : 'bad'}, node.state.toLowerCase())),
+        : node.state !== 'online' && h('small', {class: online ? 'warn' : 'bad'}, translated(node.state.toLowerCase()))),
     here.map(resource => resourceBox(resource, node.name, matches)));
 }
 
@@ -133,7 +133,7 @@ function chip(resource, node, matches) {
     resource.role === 'Promoted' && t('promoted'),
     resource.failed && t('failed'),
     resource.blocked && t('isBlocked'),
-    resource.pending,
+    resource.pending && translated(resource.pending),
     resource.disabled && t('disabled'),
     resource.maintenance ? t('inMaintenance') : !resource.managed && t('unmanaged'),
   ].filter(Boolean);

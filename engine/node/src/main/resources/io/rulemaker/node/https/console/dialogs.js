@@ -8,7 +8,7 @@ import {path} from './links.js';
 import {Live} from './live.js';
 import {get} from './server.js';
 import {why} from './why.js';
-import {t} from './messages.js';
+import {t, translated} from './messages.js';
 
 /** How each dialog is rendered and which data it loads, by the first segment of the route. */
 export const dialogs = {
@@ -21,7 +21,17 @@ export const dialogs = {
 /** Shows the proposed command, or else the dialog for the route, such as #/resource/ID. */
 export class Dialog extends Component {
   componentDidMount() {
+    new MutationObserver(() => this.keepFocus())
+      .observe(this.element, {subtree: true, childList: true, attributeFilter: ['disabled']});
     this.componentDidUpdate();
+  }
+
+  /** The focus would fall to the page if the element that has it is removed or disabled. */
+  keepFocus() {
+    const focused = document.activeElement;
+    if (this.element?.open && (!this.element.contains(focused) || focused.disabled)) {
+      this.element.querySelector('.close')?.focus({preventScroll: true});
+    }
   }
 
   componentDidUpdate() {
@@ -83,7 +93,7 @@ function resourceDialog(id, state, data, error) {
   // The explanation of a cloned primitive is that of its clone.
   const lineage = findResource(state.status.resources, data?.resource ?? id);
   return [
-    h('h1', {}, id, h('small', {}, data?.agent || lineage?.at(-1).kind)),
+    h('h1', {}, id, h('small', {}, data?.agent || translated(lineage?.at(-1).kind))),
     !data && !error && h('p', {class: 'facts'}, t('simulating')),
     data && [
       h('p', {}, h('b', {}, data.now, ': '), data.decision),
@@ -147,7 +157,7 @@ function nodeDialog(name, state, data) {
   const node = status.nodes.find(each => each.name === name);
   const forecast = analysis?.report?.forecasts.find(each => each.failure === `node ${name} loses power`);
   return [
-    h('h1', {}, name, h('small', {}, node?.state.toLowerCase())),
+    h('h1', {}, name, h('small', {}, translated(node?.state.toLowerCase()))),
     node && nodeActions(node, forecast, state),
     !node && h('p', {class: 'problem bad'}, t('notFound', name)),
     node?.online && (forecast || analysis?.error || analysis?.report === null) && [

@@ -2,7 +2,7 @@
 
 const KEY = 'drafts';
 
-/** Returns {policies: [{name, text, base}], recipes: {RECIPE: {PARAMETER: value}}}; the first policy is in the editor. */
+/** Returns {policies: [{name, text, base}], recipes: {RECIPE: {PARAMETER: value}}, openRecipe}; the first policy is in the editor. */
 export const drafts = () => ({policies: [], recipes: {}, ...JSON.parse(sessionStorage.getItem(KEY))});
 
 /** Replaces some kinds of drafts. They must contain no password. */

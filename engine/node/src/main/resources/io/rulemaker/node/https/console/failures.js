@@ -4,7 +4,7 @@ import {commandButton} from './commands.js';
 import {path} from './links.js';
 import {Live} from './live.js';
 import {get} from './server.js';
-import {t} from './messages.js';
+import {t, translated} from './messages.js';
 
 /** Limits the number of services to keep rendering fast; the search field finds the others. */
 const MAX_COLUMNS = 60;
@@ -47,7 +47,7 @@ function matrix(report, filter) {
 export const resilienceText = ({verdict, simulatedFailures}) =>
   verdict.reason === '' ? t('survivesAll')
     : verdict.outages > 0 ? t('unsurvivedFailures', verdict.outages, simulatedFailures)
-      : t(`survives ${verdict.answer}`, verdict.reason);
+      : t(`survives ${verdict.answer}`, translated(verdict.reason));
 
 const affectedServices = each =>
   [...each.stopped, ...Object.keys(each.downtimeSeconds), ...each.degraded, ...each.multipleActive];

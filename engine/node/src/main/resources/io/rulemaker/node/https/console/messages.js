@@ -1,4 +1,4 @@
-// The translations of the console. Messages from the cluster are not translated.
+// The translations of the console. Of the messages from the cluster, only states and verdicts are translated.
 
 export const languages = {en: 'English', zh: '中文', ja: '日本語'};
 
@@ -168,10 +168,12 @@ const messages = {
   'is offline': [, '离线', 'オフライン'],
   'is ok': [, '一切正常', 'すべて決定どおり'],
   'is path-mtu': [, '路径 MTU 小于接口的 MTU', 'パス MTU がインターフェースの MTU より小さい'],
+  'is policies-rejected': [, '成员无法使用某个策略', 'メンバーが使用できないポリシーがあります'],
   'is standby': [, '待机', 'スタンバイ中'],
   'is stop-all': [, '所有资源都将停止', '全リソースを停止する設定'],
   'is stopped': [, '已停止，但无人要求', '指示なしに停止中'],
   'is unclean': [, '需要隔离', 'フェンスが必要'],
+  'is unconnected': [, '未连接', '未接続'],
   'is unconfirmed': [, '最近的更改将被撤回，时间：', '直前の変更は次の時刻に取り消されます：'],
   'is scheduler-failed': [, '没有决定，一切保持原状', '決定なし、現状維持'],
   'is unknown': [, '状态未知', '状態不明'],
@@ -179,6 +181,52 @@ const messages = {
   'is witness-down': [, '无法连接见证节点', 'ウィットネスに接続できません'],
   'is witness-no-vote': [, '见证节点的投票不可用', 'ウィットネスの票を利用できません'],
 };
+
+/** The texts that the cluster reports in English. The first match counts, and arguments are translated too. */
+const reported = [
+  ['{0} ({1})', '{0} ({1})', '{0} ({1})'],
+
+  // The states of a node.
+  ['maintenance', '维护中', 'メンテナンス中'],
+  ['offline', '离线', 'オフライン'],
+  ['on-fail', '因故障', '障害による'],
+  ['online', '在线', 'オンライン'],
+  ['pending', '正在加入', '参加中'],
+  ['standby', '待机', 'スタンバイ'],
+  ['unclean', '需要隔离', '要フェンス'],
+  ['unknown', '未知', '不明'],
+  ['with active resources', '仍有资源运行', 'リソース稼働中'],
+
+  // The kinds of resources, and their pending operations.
+  ['bundle', '捆绑', 'バンドル'],
+  ['clone', '克隆', 'クローン'],
+  ['group', '组', 'グループ'],
+  ['primitive', '资源', 'リソース'],
+  ['demote', '正在降级', '降格中'],
+  ['migrate_from', '正在迁移', '移行中'],
+  ['migrate_to', '正在迁移', '移行中'],
+  ['monitor', '正在监控', '監視中'],
+  ['notify', '正在通知', '通知中'],
+  ['promote', '正在提升', '昇格中'],
+  ['start', '正在启动', '起動中'],
+  ['stop', '正在停止', '停止処理中'],
+
+  // The reasons and conditions of a verdict on fault tolerance.
+  ['if {0}, and if {1}', '前提是{0}，且{1}', '{0}、かつ{1}'],
+  ['if {0}', '前提是{0}', '{0}'],
+  ['no host loses power together with its management controller', '主机不会与其管理控制器同时断电', 'ホストと管理コントローラーが同時に電源を失わない場合'],
+  ['no service depends on {0}, which cannot store a vote in time', '没有服务依赖无法及时保存投票的 {0}', '投票を時間内に保存できない {0} に依存するサービスがない場合'],
+  ['the only network between the members is itself redundant', '成员之间唯一的网络本身是冗余的', 'メンバー間の唯一のネットワーク自体が冗長である場合'],
+  ['no service is running', '没有服务在运行', '稼働中のサービスなし'],
+  ['the analysis failed: {0}', '分析失败：{0}', '分析に失敗：{0}'],
+  ['the cluster has no quorum', '集群没有法定人数', 'クラスターにクォーラムがありません'],
+  ['the latest change is still being analyzed', '仍在分析最近的更改', '最新の変更を分析中'],
+  ["the witness's vote is unavailable", '见证节点的投票不可用', 'ウィットネスの票を利用できません'],
+  ['{0} and {1} more are not running', '{0} 及另外 {1} 个未运行', '{0} ほか {1} 件が停止中'],
+  ['{0} and {1} more are waiting to be fenced', '{0} 及另外 {1} 个等待隔离', '{0} ほか {1} 台がフェンス待ち'],
+  ['{0} is not running', '{0} 未运行', '{0} が停止中'],
+  ['{0} is waiting to be fenced', '{0} 等待隔离', '{0} がフェンス待ち'],
+].map(texts => ({texts, pattern: new RegExp(`^${texts[0].replace(/[()]/g, '\\$&').replace(/\{\d\}/g, '(.+?)')}$`)}));
 
 let language = 0;
 
@@ -196,6 +244,15 @@ export const has = key => Boolean(messages[key]?.[language]);
 export function t(key, ...args) {
   const text = messages[key]?.[language] ?? messages[key]?.[0] ?? key;
   return text.replace(/\{(\d)\}/g, (all, index) => args[index]);
+}
+
+/** Translates a state or a verdict of the cluster. Any other text stays English. */
+export function translated(text = '') {
+  const {texts, pattern} = language > 0 && reported.find(each => each.pattern.test(text)) || {};
+  // An argument at the start of a sentence is a name.
+  const argument = (all, index) => /^\{0\} \w/.test(texts[0]) ? text.match(pattern)[Number(index) + 1]
+    : translated(text.match(pattern)[Number(index) + 1]);
+  return texts ? texts[language].replace(/\{(\d)\}/g, argument) : text;
 }
 
 /** Formats a date and time for the selected language. English follows the browser's region. */

@@ -9,6 +9,9 @@ import {t} from './messages.js';
 const UNPROCESSABLE = 422;
 
 export class Recipes extends Component {
+  /** The form that was open before a reload. Afterwards, the browser keeps that state. */
+  reopened = drafts().openRecipe;
+
   componentDidMount() {
     get('/recipes').then(
       recipes => this.setState({recipes}), error => this.setState({error: error.message}));
@@ -42,7 +45,10 @@ export class Recipes extends Component {
     const problem = text => text && h('span', {class: 'problem bad', role: 'alert'}, text);
     return Object.entries(recipes)
       .filter(([name, {title}]) => (name + title).toLowerCase().includes(filter))
-      .map(([name, {title, prepare, parameters}]) => h('details', {class: 'policy', name: 'recipe', key: name},
+      .map(([name, {title, prepare, parameters}]) => h('details', {
+        class: 'policy', name: 'recipe', key: name, open: name === this.reopened,
+        onToggle: ({target: {open}}) => (open || drafts().openRecipe === name) && saveDrafts({openRecipe: open ? name : null}),
+      },
         h('summary', {}, h('b', {}, name), ' ', title),
         prepare && h('p', {}, h('small', {}, t('prepare')), ' ', prepare),
         canChange(state) && h('form', {
