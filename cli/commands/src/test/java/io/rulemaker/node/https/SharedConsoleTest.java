@@ -267,4 +267,19 @@ class SharedConsoleTest extends CommandsHttpsTest {
       assertTrue(first.value("!!document.activeElement.closest('dialog')").asBoolean(), label);
     }
   }
+
+  @Test
+  void previewOpensRightAfterTheDialogHasClosed() throws Exception {
+    first.value(
+        """
+        new MutationObserver((changes, observer) => {
+          if (!document.querySelector('dialog').open) {
+            observer.disconnect();
+            document.querySelector('.toast .command').click();
+          }
+        }).observe(document.querySelector('dialog'), {attributeFilter: ['open']})""");
+    first.type("property set batch-limit=7");
+    first.click("dialog button", "Apply");
+    first.awaitText("dialog code", "configure undo");
+  }
 }

@@ -37,10 +37,20 @@ export class Dialog extends Component {
   componentDidUpdate() {
     const {proposal, dialog} = this.props.state;
     if (!proposal && !dialog) {
+      this.closedByState ||= this.element.open;
       this.element.close();
     } else if (!this.element.open) {
       this.element.showModal();
     }
+  }
+
+  /** Handles the closing by the user. The event comes late, when another command may have been proposed. */
+  closed() {
+    const {proposal, dialog} = this.props.state;
+    if (!this.closedByState && !this.element.open && (proposal || dialog)) {
+      this.leave();
+    }
+    this.closedByState = false;
   }
 
   /** Returns to the page behind the dialog. */
@@ -54,7 +64,7 @@ export class Dialog extends Component {
     const {proposal, dialog} = state;
     return h('dialog', {
       ref: element => { this.element = element; }, 'aria-label': proposal ? t('command') : dialog?.[1],
-      onClose: () => (state.proposal || state.dialog) && !this.element.open && this.leave(),
+      onClose: () => this.closed(),
       onClick: event => { if (event.target === this.element) { this.element.close(); } },
     }, (proposal || dialog) && h('div', {},
       h('button', {class: 'close', 'aria-label': t('close'), onClick: () => this.element.close()}, '×'),
