@@ -31,7 +31,7 @@ public final class AgentDispatcher implements AgentRunner {
   AgentDispatcher(
       AgentSettings settings, ProcessRunner processes, TaskTimer timers, SecretStore secrets) {
     this.lsb = new LsbRunner(settings, processes);
-    this.systemd = new SystemdRunner(settings, processes, timers);
+    this.systemd = new SystemdRunner(settings, processes, timers, new UnmonitoredUnits(timers));
     this.ocf = new OcfRunner(settings, processes, secrets);
     this.traits = new AgentTraitsCache(new AgentMetadataSource(ocf));
   }

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Controls systemd units (L-23) through {@code systemctl}. The {@link UnitState} after a job
  * decides the result, because a job can succeed although the unit does not run, and the reverse.
  */
-record SystemdRunner(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
+record SystemdRunner(
+    AgentSettings settings, ProcessRunner processes, TaskTimer timers, UnmonitoredUnits monitors)
     implements AgentRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SystemdRunner.class);
   private static final long POLL_MS = 500;
@@ -48,16 +49,62 @@ record SystemdRunner(AgentSettings settings, ProcessRunner processes, TaskTimer 
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
-    Operation operation = new Operation(request, whenDone);
+    String unit = unitOf(request);
+    monitors.cancel(unit);
+    Operation operation =
+        new Operation(
+            request,
+            result -> {
+              if (!request.is(Task.STOP)) {
+                monitors.expect(unit, request, () -> allowRestarts(unit));
+              }
+              whenDone.accept(result);
+            });
     switch (request.type()) {
-      // A stop removes the ordering first. Otherwise the unit's stop would wait for the node
-      // service
-      // to stop, which may in turn be waiting for this stop.
+        // A stop removes the ordering first. Otherwise the unit's stop would wait for the node
+        // service
+        // to stop, which may in turn be waiting for this stop.
       case START, STOP -> operation.override(request.is(Task.START), operation::runJob);
       case RELOAD -> operation.runJob();
       case MONITOR -> operation.query();
-      default -> whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
+      default ->
+          operation.whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
     }
+  }
+
+  private static String unitOf(OperationRequest request) {
+    String type = request.agent().type();
+    boolean hasSuffix =
+        type.matches(".*\\.(service|socket|(auto)?mount|swap|timer|path|target|slice)");
+    return hasSuffix ? type : type + ".service";
+  }
+
+  /** Leaves a failed unit to systemd, because the cluster would not notice the failure. */
+  private void allowRestarts(String unit) {
+    try {
+      if (!new UnitOverride(settings.systemd().runtimeUnits(), unit).allowRestarts()) {
+        return;
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot update the drop-in of unit '{}': {}", unit, e.toString());
+      return;
+    }
+    processes.run(
+        new ProcessSpec(
+            List.of(settings.systemd().systemctl(), "daemon-reload"),
+            AgentEnvironment.base(settings.environment()),
+            "",
+            OperationRequest.DEFAULT_TIMEOUT_MS),
+        outcome -> {
+          if (outcome.succeeded()) {
+            LOG.info("Unit '{}' is not monitored, so its own Restart= setting applies", unit);
+          } else {
+            LOG.warn(
+                "Cannot reload systemd to allow restarts of unit '{}': {}",
+                unit,
+                firstLine(outcome));
+          }
+        });
   }
 
   private static String firstLine(ProcessOutcome outcome) {
@@ -80,10 +127,7 @@ record SystemdRunner(AgentSettings settings, ProcessRunner processes, TaskTimer 
     Operation(OperationRequest request, Consumer<OperationResult> whenDone) {
       this.request = request;
       this.whenDone = whenDone;
-      String type = request.agent().type();
-      boolean hasSuffix =
-          type.matches(".*\\.(service|socket|(auto)?mount|swap|timer|path|target|slice)");
-      this.unit = hasSuffix ? type : type + ".service";
+      this.unit = unitOf(request);
     }
 
     /**

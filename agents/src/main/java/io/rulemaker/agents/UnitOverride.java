@@ -3,11 +3,12 @@ package io.rulemaker.agents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /**
  * The runtime drop-in of a unit that the cluster runs. It makes systemd stop the node service first
- * at shutdown, so that the cluster stops the unit in its own order. It also disables automatic
- * restarts, which would hide a failure from the cluster.
+ * at shutdown, so that the cluster stops the unit in its own order. While the cluster monitors the
+ * unit, it also disables automatic restarts, which would hide a failure.
  */
 record UnitOverride(Path runtimeUnits, String unit) {
   private static final String ORDER = "[Unit]\nBefore=rulemaker.service\n";
@@ -15,11 +16,23 @@ record UnitOverride(Path runtimeUnits, String unit) {
 
   /** Creates the drop-in if systemd is running, and returns whether systemd must reload. */
   boolean install() throws IOException {
-    if (!Files.isWritable(runtimeUnits) || Files.exists(file())) {
+    return Files.isWritable(runtimeUnits)
+        && write(unit.endsWith(".service") ? ORDER + NO_RESTART : ORDER);
+  }
+
+  /** Restores the unit's own {@code Restart=}, and returns whether systemd must reload. */
+  boolean allowRestarts() throws IOException {
+    return Files.exists(file()) && write(ORDER);
+  }
+
+  /** Replaces the file in one step, because systemd may reload for another unit at any time. */
+  private boolean write(String text) throws IOException {
+    if (Files.exists(file()) && Files.readString(file()).equals(text)) {
       return false;
     }
     Files.createDirectories(file().getParent());
-    Files.writeString(file(), unit.endsWith(".service") ? ORDER + NO_RESTART : ORDER);
+    Path next = Files.writeString(file().resolveSibling("zz-rulemaker.new"), text);
+    Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
     return true;
   }
 

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +183,42 @@ class AgentDispatcherTest {
 
       assertEquals(5, agents.run("systemd:../nginx", "start", Map.of()).exitCode());
     }
+  }
+
+  /** In maintenance, the cluster cancels its monitors, and so restarts nothing. */
+  @Test
+  void letsSystemdRestartUnitThatIsNoLongerMonitored() throws IOException {
+    Files.writeString(directory.resolve("nginx.service"), "inactive");
+    Path dropIn = directory.resolve("nginx.service.d/zz-rulemaker.conf");
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {
+      agents.run("systemd:nginx", "start", Map.of());
+      monitorEveryMinute(agents);
+      assertEquals(List.of(62_000L), List.copyOf(agents.longTimers.values()));
+
+      Runnable overdue = agents.longTimers.keySet().iterator().next();
+      overdue.run();
+      assertEquals("[Unit]\nBefore=rulemaker.service\n", Files.readString(dropIn));
+
+      monitorEveryMinute(agents);
+      overdue.run(); // It had begun when the monitor cancelled it.
+      assertTrue(Files.readString(dropIn).contains("Restart=no"));
+
+      agents.run("systemd:nginx", "stop", Map.of());
+      List.copyOf(agents.longTimers.keySet()).forEach(Runnable::run);
+      assertFalse(Files.exists(dropIn));
+    }
+  }
+
+  private static void monitorEveryMinute(AgentFixture agents) {
+    AgentId unit = AgentId.parse("systemd:nginx");
+    CompletableFuture<OperationResult> result = new CompletableFuture<>();
+    agents
+        .runner()
+        .perform(
+            new OperationRequest(
+                "demo", unit, "monitor", 60_000, "n1", Map.of(), Map.of(), 20_000, 0),
+            result::complete);
+    assertEquals(0, result.join().exitCode());
   }
 
   /** An existing drop-in is not installed again, so systemd would never load it. */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Runs operations of installed agents or test agents and waits for their results. */
@@ -23,9 +24,16 @@ final class AgentFixture implements AutoCloseable {
   private final ProcessRunner processes = new ProcessRunner(300, 3);
   private final AgentDispatcher runner;
 
+  /** The pending timers of more than 10 s, with their delays. Only a test runs them. */
+  final Map<Runnable, Long> longTimers = new ConcurrentHashMap<>();
+
   private AgentFixture(AgentSettings settings, SecretStore secrets) {
     TaskTimer timers =
         (delayMs, task) -> {
+          if (delayMs > 10_000) {
+            longTimers.put(task, delayMs);
+            return () -> longTimers.remove(task);
+          }
           CompletableFuture<Void> future =
               CompletableFuture.runAsync(
                   task, CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS));
