@@ -17,8 +17,7 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Writes a recording as JSON lines, gzip-compressed if the file name ends in {@code .gz}. The file
- * is readable only by its owner, because it contains resource parameters, including passwords.
- * Thread-safe.
+ * is readable only by its owner, because it contains the configuration. Thread-safe.
  */
 public final class RecordingWriter implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;

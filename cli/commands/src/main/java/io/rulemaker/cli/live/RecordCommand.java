@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.RecordingRedactor;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Recording;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Option;
     description = {
       "Record the cluster's events and decisions until interrupted. Recording continues across"
           + " leader changes. 'rulemaker replay FILE' replays the recording.",
-      "The file contains the configuration and unredacted resource parameters, including passwords."
+      "The file contains the configuration, with pseudonyms in place of recognized passwords."
           + " Only its owner can read it."
     },
     exitCodeList = {
@@ -71,6 +72,12 @@ public final class RecordCommand implements Callable<Integer> {
       description = "Stop recording when the cluster has no pending actions.")
   private boolean untilIdle;
 
+  @Option(
+      names = "--keep-passwords",
+      description = "Record passwords as they are, for example to replay a policy that reads one.")
+  private boolean keepPasswords;
+
+  private final RecordingRedactor redactor = new RecordingRedactor();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean interrupted;
   private long term;
@@ -144,7 +151,9 @@ public final class RecordCommand implements Callable<Integer> {
     while (!interrupted && System.nanoTime() - deadlineNanos < 0) {
       Reply.Recorded page = next();
       if (page != null) {
-        writer.write(page.leader(), page.lines());
+        writer.write(
+            page.leader(),
+            keepPasswords ? page.lines() : page.lines().stream().map(redactor::redact).toList());
         page.lines().forEach(this::count);
         if (page.term() == 0 && !announced) {
           announced = true;

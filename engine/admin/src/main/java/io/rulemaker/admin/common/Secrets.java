@@ -40,6 +40,14 @@ public final class Secrets {
     redactor.addPasswordsIn(text);
   }
 
+  /** Returns whether the value of a parameter or an attribute is, or contains, a secret. */
+  boolean holdsSecret(String name, String value) {
+    return !SecretReference.isEntire(value)
+        && (names.contains(name)
+            || Redactor.isSecretName(name)
+            || !Redactor.withoutApparentPasswords(value).equals(value));
+  }
+
   private boolean isSecret(Element element) {
     String name = element.get("name", "");
     String value = element.get("value");
