@@ -312,6 +312,26 @@ abstract class KafkaLinkTests {
     }
   }
 
+  /**
+   * Exchanges messages between each executor and each member. A node replaces its Kafka clients
+   * after it has confirmed a new timeout, and is silent meanwhile. That silence precedes an outage,
+   * so it counts toward the new limit.
+   */
+  private void awaitNewClients(List<Peer> executors) throws Exception {
+    for (Peer member : peers.values()) {
+      for (Peer executor : executors) {
+        exchange(member, executor);
+        exchange(executor, member);
+      }
+    }
+  }
+
+  private static void exchange(Peer from, Peer to) throws Exception {
+    int mark = to.mark();
+    from.sendCommand("send " + to.name + " ready");
+    to.await(mark, ("GOT " + from.name + " ready")::equals, "a message with the new timeout");
+  }
+
   private Peer executor(String name) throws Exception {
     Map<String, String> settings = Map.of("key", keys.of(name).toString(), "role", "executor");
     return new PeerProcess(name, "kafka:" + address(), timeoutMs, settings);
@@ -340,6 +360,7 @@ abstract class KafkaLinkTests {
 
       List<Peer> all = List.of(peer("a"), peer("b"), peer("c"), x, y);
       setTimeout(LOSS_DETECTION_MS, all);
+      awaitNewClients(List.of(x, y));
       disconnectAndAwaitIsolation(all);
       marks = marks();
       int mark = x.mark();
@@ -349,7 +370,7 @@ abstract class KafkaLinkTests {
         Peer peer = peer(each.getKey());
         peer.awaitView(each.getValue(), "a", "b", "c", "x", "y");
         List<String> views = outputLines(peer, each.getValue(), "VIEW");
-        assertEquals(1, views.size(), "views after the broker restart: " + views);
+        assertEquals(1, views.size(), "after the broker restart: " + peer.since(each.getValue()));
       }
       setTimeout(LONG_TIMEOUT_MS, all);
       x.sendCommand("send a back");
