@@ -254,8 +254,8 @@ public final class Controller {
 
   /**
    * Returns an event with the mark that it needs no decision, if that is so. Any earlier change of
-   * what decisions read has already requested one. The mark is part of the event, so that a
-   * recording is replayed as it happened.
+   * what decisions read has already requested one, and any event retries a failed decision or
+   * fencing. The mark is part of the event, so that a recording is replayed as it happened.
    */
   public Event classify(Event event) {
     if (!(event instanceof Event.AttributeChanged change)) {
@@ -264,6 +264,7 @@ public final class Controller {
     boolean unread =
         decision != null
             && !needsDecisionRetry()
+            && results.failedFencings().isEmpty()
             && !decision.readAttributes().includes(change.name());
     return new Event.AttributeChanged(
         change.node(), change.name(), change.value(), change.forAgents(), change.set(), unread);

@@ -42,7 +42,8 @@ class DecisionFailureTest {
     cluster
         .machine(node)
         .ask(
-            new Command.SubmitEvent(new Event.AttributeChanged(node, "any", "" + cluster.nowMs())));
+            new Command.SubmitEvent(
+                new Event.AttributeChanged(node, "master-any", "" + cluster.nowMs())));
   }
 
   private static PolicyRecord policyRecord(ScriptedCluster cluster, String node) {
@@ -285,7 +286,7 @@ class DecisionFailureTest {
     long asked =
         cluster
             .machine("b")
-            .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "x", "1")));
+            .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "master-x", "1")));
     cluster.run(ScriptedCluster.LEASE_MS);
     assertNull(cluster.machine("b").reply(asked), "the status does not change meanwhile");
     cluster.until(() -> cluster.machine("b").reply(asked) != null);
@@ -301,7 +302,7 @@ class DecisionFailureTest {
     for (int i = 0; i < 100; i++) {
       cluster
           .machine("b")
-          .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "load", "" + i)));
+          .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "master-load", "" + i)));
     }
     cluster
         .machine("b")

@@ -44,7 +44,7 @@ class DecisionInputsTest {
   void savesDecisionWithConfigurationErrorInPeErrorSeries() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
     ScriptedCluster.Machine a = cluster.machine("a");
-    a.answer(new Command.SubmitEvent(new Event.AttributeChanged("a", "k", "v")));
+    a.answer(new Command.SubmitEvent(new Event.AttributeChanged("a", "master-k", "1")));
     cluster.settle();
     assertTrue(cluster.savedInputs.size() > 1);
     assertTrue(cluster.savedInputs.stream().allMatch(input -> input.series().equals("pe-error")));

@@ -116,7 +116,8 @@ public final class RecordingRedactor {
           change.name(),
           value(change.name(), change.value()),
           change.forAgents(),
-          change.set());
+          change.set(),
+          change.unread());
     }
     return event;
   }

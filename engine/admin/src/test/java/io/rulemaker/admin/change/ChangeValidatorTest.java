@@ -40,7 +40,7 @@ class ChangeValidatorTest {
         .getOrCreateChild("tags")
         .add("tag", "t")
         .add("obj_ref", "db");
-    apply(ValueSet.PARAMETERS.set("db", Map.of("state", "/run/db")));
+    apply(ValueSet.PARAMETERS.set("vip", Map.of("ip", "10.0.0.2")));
 
     assertEquals(3, analyses.size());
   }
