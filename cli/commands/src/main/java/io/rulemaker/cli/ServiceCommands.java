@@ -88,7 +88,9 @@ public final class ServiceCommands implements HostedCommands {
     }
     CommandSpec command = result.commandSpec();
     boolean listed =
-        words[0].equals(STATUS)
+        (SUBCOMMANDS.containsKey(words[0])
+                && words[0].equals(command.name())
+                && command.subcommands().isEmpty())
             || command.userObject() instanceof DefineCommand
             || SUBCOMMANDS.getOrDefault(words[0], List.of()).contains(command.name());
     return listed && result.matchedOptions().stream().noneMatch(ServiceCommands::isLocal);

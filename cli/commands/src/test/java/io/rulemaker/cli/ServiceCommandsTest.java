@@ -162,12 +162,26 @@ class ServiceCommandsTest {
   void launcherSendsOnlyListedCommandsToTheClient() throws IOException {
     ChildCommand.script(home.resolve("commands/tool-client"), "echo client");
 
-    for (String line : List.of("status", "property unset a", "cluster watchdog enable")) {
+    for (String line :
+        List.of(
+            "status", "property unset a", "cluster watchdog enable", "quorum", "fence history")) {
       assertEquals("client\n", shell("./rulemaker " + line).output(), line);
     }
-    for (String line : List.of("node run", "cluster stop", "statuses", "survive")) {
+    for (String line :
+        List.of("node run", "cluster stop", "statuses", "survive", "fence confirm n1")) {
       assertStartsJvm(line);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"quorum", "ticket list", "fence history", "integration list"})
+  void answersAQueryWithoutAJvm(String line) throws IOException {
+    serve(cluster);
+
+    ChildCommand result = shell("./rulemaker " + line);
+
+    assertEquals(0, result.exitCode(), result.output());
+    assertFalse(result.output().contains("JVM"), result.output());
   }
 
   @Test
