@@ -91,7 +91,7 @@ class WaitingActionsReportTest {
       throws CibException {
     start(DB + APP + ORDER, step + " db");
     configure(DB.replace(": b", ": c") + APP + ORDER);
-    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "unrelated", "1")));
+    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "master-unrelated", "1")));
 
     assertEquals(List.of(), waiting(state()));
     assertContains("[" + remark + "]", summary.get(0));
@@ -108,7 +108,7 @@ class WaitingActionsReportTest {
   void plansNothingDuringTheStopThatEndsAMigration() throws CibException {
     start(DB + APP + ORDER, "stop db");
     configure(DB.replace(": b", ": c") + APP + ORDER);
-    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "unrelated", "1")));
+    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "master-unrelated", "1")));
 
     assertEquals(
         List.of("stop of db on b"),
@@ -140,7 +140,7 @@ class WaitingActionsReportTest {
     assertContains(
         "b is unclean: it is being fenced", status(withCauses(state().fencings(), List.of())));
     assertContains("b is unclean: it must be fenced", status(withCauses(List.of(), List.of())));
-    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "unrelated", "1")));
+    submit(new Command.SubmitEvent(new Event.AttributeChanged("a", "master-unrelated", "1")));
     assertContains("[in progress: fencing of b]", summary.get(0));
     assertContains("[waits for fencing of b]", summary.get(1));
   }

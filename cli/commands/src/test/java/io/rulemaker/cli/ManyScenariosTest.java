@@ -55,7 +55,7 @@ class ManyScenariosTest extends CommandInDirectory {
       value = {
         "{for-each: host, standby: $node}|must be 'node', 'resource'",
         "{for-each: {node: []}, standby: $node}|selects no node",
-        "{for-each: resource, standby: $node}|'$node' is not configured",
+        "{for-each: resource, standby: $node}|unknown variable '$node'",
         "{for-each: node, wait: 1s, steps: [wait: 1s]}|beside 'steps'",
         "{for-each: node, stanby: $node}|did you mean 'standby'"
       })

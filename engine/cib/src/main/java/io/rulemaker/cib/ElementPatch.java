@@ -1,11 +1,11 @@
 package io.rulemaker.cib;
 
-import io.rulemaker.cib.value.Require;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public record ElementPatch(Element edits) {
   private static final String CHILDREN = "children";
 
   public ElementPatch {
-    Require.present(edits, "edits");
+    Objects.requireNonNull(edits, "edits");
   }
 
   /** Returns the patch between two documents whose roots have the same tag. */

@@ -138,7 +138,7 @@ class DecisionFailureTest {
     policies.setCompilerAvailable(false);
     policies.markUnusableOn("a", "the compiler failed");
     cluster.virtual.notifyPoliciesChanged();
-    set(cluster, "a", "any", "1");
+    set(cluster, "a", "master-any", "1");
     assertEquals(List.of("ban.drl"), disabled(cluster, "b"));
     cluster.decidedWith.clear();
     leaveOnly(cluster, banned);
@@ -186,7 +186,7 @@ class DecisionFailureTest {
     cluster.virtual.simulatedPolicies().setOutcome("fatal", DecisionOutcome.KILLS);
     cluster.virtual.simulatedPolicies().setOutcome("slow", DecisionOutcome.HANGS);
     int saved = cluster.savedInputs.size();
-    set(cluster, "a", "any", "1");
+    set(cluster, "a", "master-any", "1");
     assertEquals(List.of("fatal", "slow"), disabled(cluster, "c"));
     assertEquals(
         "a with [first, ban.drl]", cluster.decidedWith.get(cluster.decidedWith.size() - 1));

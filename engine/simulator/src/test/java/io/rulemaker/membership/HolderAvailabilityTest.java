@@ -407,10 +407,10 @@ class HolderAvailabilityTest extends MutualExclusionSteps {
     cluster.startMs = 100;
     cluster.machine(lost).powerOff();
     cluster.run(30_000);
-    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+    submit(new Event.AttributeChanged("a", "master-unrelated", "1"));
     cluster.performed.clear();
 
-    submit(new Event.AttributeChanged("a", "unrelated", "2"));
+    submit(new Event.AttributeChanged("a", "master-unrelated", "2"));
 
     assertEquals(List.of(), cluster.performed);
   }

@@ -182,7 +182,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
 
     cluster.machine("c").powerOff();
     cluster.run(30_000);
-    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+    submit(new Event.AttributeChanged("a", "master-unrelated", "1"));
 
     assertRunsOn("b");
     assertEquals(
@@ -206,7 +206,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     configure(
         clone.replace("clone-max=1", "clone-max=1 promotable=true")
             + "location primary dbs rule $role=Promoted 100: defined #uname\n");
-    submit(new Event.AttributeChanged("a", "unrelated", "1"));
+    submit(new Event.AttributeChanged("a", "master-unrelated", "1"));
 
     assertEquals(Set.of("b"), cluster.virtual.actualState().promotedNodesOf("db"));
     assertFalse(tasksOn("b").contains("stop"));
@@ -221,7 +221,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     cluster.performed.clear();
 
     submit(new Event.HistoryCleared("db", target, false));
-    submit(new Event.AttributeChanged("b", "unrelated", "1"));
+    submit(new Event.AttributeChanged("b", "master-unrelated", "1"));
 
     assertRunsOn(target);
     assertEquals(List.of("monitor"), tasksOn(target));
@@ -236,7 +236,7 @@ class InterruptedMigrationTest extends MutualExclusionSteps {
     cluster.performed.clear();
 
     configure(PROMOTED_ON_C.replace("ocf:pacemaker:Stateful", "Dummy"));
-    submit(new Event.AttributeChanged("b", "unrelated", "1"));
+    submit(new Event.AttributeChanged("b", "master-unrelated", "1"));
 
     assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
     assertFalse(tasksOn("c").contains("stop"));

@@ -47,7 +47,7 @@ class RejoinDuringDecisionTest {
     cluster.run(4_000); // The leader gives up on fencing.
 
     cluster.virtual.setDecisionDuration(DECISION_MS);
-    Command change = new Command.SubmitEvent(new Event.AttributeChanged("a", "k", "v"));
+    Command change = new Command.SubmitEvent(new Event.AttributeChanged("a", "master-k", "1"));
     awaitDecisionAfter(() -> cluster.machine("a").ask(change));
     cluster.heal();
     cluster.run(DECISION_MS / 2); // The executor registers again.

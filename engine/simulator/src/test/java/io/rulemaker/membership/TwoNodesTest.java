@@ -279,7 +279,7 @@ class TwoNodesTest {
     a.diskWorks(false);
     a.ask(change(a, "stuck")); // Until it is committed, b cannot be listed as possibly active.
     cluster.virtual.setDecisionDuration(10_000);
-    a.ask(new Command.SubmitEvent(new Event.AttributeChanged("a", "load", "1")));
+    a.ask(new Command.SubmitEvent(new Event.AttributeChanged("a", "master-load", "1")));
     b.start();
     cluster.run(5_000);
 
