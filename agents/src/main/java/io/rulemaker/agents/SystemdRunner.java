@@ -60,10 +60,9 @@ record SystemdRunner(
               }
               whenDone.accept(result);
             });
+    // A stop removes the ordering first. Otherwise the unit's stop would wait for the node service
+    // to stop, which may in turn be waiting for this stop.
     switch (request.type()) {
-        // A stop removes the ordering first. Otherwise the unit's stop would wait for the node
-        // service
-        // to stop, which may in turn be waiting for this stop.
       case START, STOP -> operation.override(request.is(Task.START), operation::runJob);
       case RELOAD -> operation.runJob();
       case MONITOR -> operation.query();
