@@ -160,12 +160,14 @@ public final class FileConfigurationStore implements ConfigurationStore {
   }
 
   /** Returns false if the version must be stored whole. */
-  private boolean storeChange(String file, MemberDocument document, Base last) {
+  private boolean storeChange(String file, MemberDocument document, Base last)
+      throws StoreException {
     Element cib = document.cib();
     if (cib == null
         || cib.size() < MIN_SIZE_FOR_CHANGES
         || newest - last.number() > MAX_CHANGES_PER_BASE
-        || !ElementPatch.isPortable(last.cib(), cib)) {
+        || !ElementPatch.isPortable(last.cib(), cib)
+        || versions().stream().noneMatch(each -> each.number() == last.number())) {
       return false;
     }
     byte[] content = DocumentFile.writeChange(document, last.number(), last.cib());

@@ -334,4 +334,15 @@ class FileConfigurationStoreTest {
     assertEquals(List.of("1", true), List.of(epoch(loaded), loaded.recovering()));
     assertTrue(warnings.get(0).contains("it changes version 2"), warnings.get(0));
   }
+
+  @Test
+  void storesAWholeVersionIfTheBaseWasDeleted() throws Exception {
+    FileConfigurationStore store = store();
+    store.store(large(1));
+    Files.delete(newest());
+
+    store.store(large(2));
+
+    assertEquals("2", epoch(store().load().orElseThrow()));
+  }
 }
