@@ -50,7 +50,11 @@ public final class CommandsBenchmark {
    * @param sizes the numbers of resources, in increasing order
    * @param sections the sections of {@code commands.txt}; all of them if empty
    */
-  public record Plan(List<Integer> sizes, List<Section> sections, int runs, boolean withPeer) {}
+  public record Plan(List<Integer> sizes, List<Section> sections, int runs, boolean withPeer) {
+    int largestSize() {
+      return sizes.get(sizes.size() - 1);
+    }
+  }
 
   /** The kinds of tasks in {@code commands.txt}. */
   public enum Section {
@@ -59,7 +63,9 @@ public final class CommandsBenchmark {
     CHANGES,
     TOOLS,
     FILES,
-    API;
+    API,
+    /** Runs once, and only with the largest size, because it first waits for ten minutes. */
+    IDLE;
 
     @Override
     public String toString() {
@@ -80,7 +86,8 @@ public final class CommandsBenchmark {
       }
       loaded = size;
       List<String> command =
-          new ArrayList<>(List.of("python3", "-c", resource("time-commands.py"), tasks(plan)));
+          new ArrayList<>(
+              List.of("python3", "-c", resource("time-commands.py"), tasks(plan, size)));
       command.addAll(List.of("" + plan.runs(), host, other));
       command.addAll(stacks.keySet());
       String output = lab.runWithin(LIMIT, host, command.toArray(String[]::new));
@@ -93,7 +100,7 @@ public final class CommandsBenchmark {
   /** Returns Rulemaker's leader, on which the commands run. */
   private String start(Plan plan) throws LabException {
     stacks.put("rulemaker", cluster.stack());
-    int largest = plan.sizes().get(plan.sizes().size() - 1);
+    int largest = plan.largestSize();
     PacemakerStack peer = new PacemakerStack().ipcBuffer((largest + 100) * CIB_BYTES_PER_RESOURCE);
     if (plan.withPeer()) {
       stacks.put("pacemaker", peer);
@@ -142,8 +149,9 @@ public final class CommandsBenchmark {
     return LabIo.resource(CommandsBenchmark.class, name);
   }
 
-  private static String tasks(Plan plan) throws LabException {
+  private static String tasks(Plan plan, int size) throws LabException {
     return Stream.of(resource("commands.txt").split("\n(?=\\[)", -1))
+        .filter(section -> size == plan.largestSize() || !section.startsWith("[" + Section.IDLE))
         .filter(
             section ->
                 plan.sections().isEmpty()

@@ -18,6 +18,8 @@ TOOLS = {"rulemaker": "/var/lib/rulemaker/tools", "pacemaker": "/usr/sbin"}
 READ_ONLY_SECTIONS = ("[queries]", "[files]")
 # An event also causes background work, such as the failure analysis and the timeline's checkpoint.
 AFTERMATH_SECONDS = 6
+# Slightly longer than the lifetime of an idle worker process.
+IDLE_SECONDS = 620
 FUNCTIONS = """
 forget() { : > /shared/timed/$PRODUCT-$1; }
 started() { until read -r value < /shared/timed/$PRODUCT-$1 && [ "$value" = "$2" ]; do sleep 0.005; done; }
@@ -80,7 +82,9 @@ def report(name, samples):
 
 def measure(section, name, commands):
     samples, cpu = [[], []], []
-    for _ in range(int(RUNS)):
+    if section == "[idle]":
+        time.sleep(IDLE_SECONDS)
+    for _ in range(1 if section == "[idle]" else int(RUNS)):
         for product, command, runs in zip(PRODUCTS, commands, samples):
             if not command:
                 continue
