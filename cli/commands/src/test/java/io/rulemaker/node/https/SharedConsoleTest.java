@@ -276,6 +276,7 @@ class SharedConsoleTest extends CommandsHttpsTest {
           if (!document.querySelector('dialog').open) {
             observer.disconnect();
             document.querySelector('.toast .command').click();
+            dispatchEvent(new Event('hashchange')); // A busy browser reports the new URL only now.
           }
         }).observe(document.querySelector('dialog'), {attributeFilter: ['open']})""");
     first.type("property set batch-limit=7");

@@ -164,7 +164,8 @@ function navigate() {
 }
 
 setLanguage(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
-addEventListener('hashchange', navigate);
+// After the console has changed the URL itself, the event comes late, and must not discard a newer proposal.
+addEventListener('hashchange', () => path(...parts(location.hash)) !== path(...state.dialog ?? state.route) && navigate());
 document.addEventListener('visibilitychange', () => update({}));
 addEventListener('propose', ({detail}) => update({proposal: detail}));
 navigate();
