@@ -46,7 +46,7 @@ final class ActionStarter {
       return;
     }
     if (action.isResourceOperation()) {
-      if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
+      if (action.is(Task.NOTIFY) && !cib.hasJoined(action.receiver())) {
         // Fail the notification at once, because a lost node would never respond. This case arises
         // because an aborted transition still sends its notifications.
         transition.run().fail(action.id());
@@ -61,7 +61,7 @@ final class ActionStarter {
     }
     switch (action.type()) {
       case DO_SHUTDOWN -> {
-        if (cib.isMember(action.node())) { // An awaited executor may be running unknown resources.
+        if (cib.hasJoined(action.node())) { // An awaited executor may be running unknown resources.
           controller.allowToLeave(action.node());
         }
       }

@@ -140,7 +140,7 @@ record EventHandler(
 
   /** Records a shutdown request. Ignores requests from lost nodes, which must still be fenced. */
   private void shutDown(String node, Step step) {
-    if (!cib.isMember(node)) {
+    if (!cib.hasJoined(node)) {
       step.add(new Note("ignored shutdown request: " + node + " is not an online member"));
       return;
     }
@@ -167,7 +167,7 @@ record EventHandler(
 
   private void setAttribute(Event.AttributeChanged event) {
     if (event.name().equals("shutdown")) {
-      if (cib.isMember(event.node()) && cib.expectedDown(event.node())) {
+      if (cib.hasJoined(event.node()) && cib.expectedDown(event.node())) {
         return; // It is too late to cancel: the node would neither leave nor run actions.
       }
       controller.postponeLeave(event.node());

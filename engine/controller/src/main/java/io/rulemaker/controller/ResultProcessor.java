@@ -159,7 +159,7 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     boolean bookkeeping = request.is(Task.CANCEL) || request.is(Task.DELETE);
     boolean cancelled = event.result().status() == ExecutionStatus.CANCELLED;
-    if (!cib.isMember(event.node()) || bookkeeping || cancelled || wouldReplaceProbe(event)) {
+    if (!cib.hasJoined(event.node()) || bookkeeping || cancelled || wouldReplaceProbe(event)) {
       return;
     }
     if (wasRejected(event.result())) {
@@ -276,7 +276,7 @@ final class ResultProcessor {
   private void recordFencing(GraphAction action, Step step) {
     if (unfences(action)) {
       String node = action.node();
-      if (cib.isMember(node)) { // Any other node is unfenced when it joins.
+      if (cib.hasJoined(node)) { // Any other node is unfenced when it joins.
         if (cib.hasUnfencingFailed(node)) {
           controller.requestDecision(Trigger.routine(node + " was unfenced"));
         }
@@ -313,7 +313,7 @@ final class ResultProcessor {
     String text = "fencing of " + action.node() + ended + result.reason();
     if (unfences(action)
         && result.outcome() != FencingResult.Outcome.HELD
-        && cib.isMember(action.node())
+        && cib.hasJoined(action.node())
         && !cib.hasUnfencingFailed(action.node())) {
       cib.markUnfencingFailed(action.node());
       controller.requestDecision(Trigger.urgent(text));

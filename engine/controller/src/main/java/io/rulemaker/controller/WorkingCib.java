@@ -166,7 +166,7 @@ final class WorkingCib {
     names.stream().filter(name -> !isExecutor(name)).forEach(this::addExecutor);
     for (NodeState state : NodeState.all(cib)) {
       String name = state.name();
-      if (state.isExecutor() && !names.contains(name) && expectedDown(name) && !isMember(name)) {
+      if (state.isExecutor() && !names.contains(name) && expectedDown(name) && !hasJoined(name)) {
         status.drop(name);
       }
     }
@@ -222,7 +222,7 @@ final class WorkingCib {
 
   /** Records that a node may have lost its storage, without restarting its resources. */
   void doubtUnfencing(String node) {
-    if (isMember(node) && Integers.exactLong(nodeState(node).attribute(UNFENCED), 0) > 0) {
+    if (hasJoined(node) && Integers.exactLong(nodeState(node).attribute(UNFENCED), 0) > 0) {
       setAttribute(node, UNFENCED, UNVERIFIED);
     }
   }
@@ -357,7 +357,7 @@ final class WorkingCib {
     return state != null && state.isExpectedDown();
   }
 
-  boolean isMember(String node) {
+  boolean hasJoined(String node) {
     NodeState state = status.find(node);
     return state != null && state.hasJoined();
   }

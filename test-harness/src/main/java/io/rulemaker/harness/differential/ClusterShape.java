@@ -201,13 +201,13 @@ final class ClusterShape {
   }
 
   /** Returns whether a resource is a member of a group, including a cloned group. */
-  boolean isMember(String id) {
+  boolean isInGroup(String id) {
     return resources.containsKey(id) && resources.get(id).parent().is("group");
   }
 
   /** Returns whether a group member is active on a node where an earlier member is not. */
   boolean isActiveBeforePredecessor(String id) {
-    return isMember(id)
+    return isInGroup(id)
         && active.stream()
             .filter(entry -> entry.endsWith(activity("", id)))
             .anyMatch(entry -> lacksActivePredecessor(id, entry.substring(0, entry.indexOf(' '))));
@@ -265,7 +265,7 @@ final class ClusterShape {
 
   /** Returns whether two resources are in the same group, with the first preceding the second. */
   boolean precedes(String earlier, String later) {
-    int index = isMember(later) ? members(later).indexOf(resources.get(earlier)) : -1;
+    int index = isInGroup(later) ? members(later).indexOf(resources.get(earlier)) : -1;
     return index >= 0 && index < members(later).indexOf(resources.get(later));
   }
 
@@ -285,12 +285,12 @@ final class ClusterShape {
 
   /** Returns whether a resource is a group member other than the first. */
   boolean isLaterMember(String id) {
-    return isMember(id) && members(id).get(0) != resources.get(id);
+    return isInGroup(id) && members(id).get(0) != resources.get(id);
   }
 
   /** Returns whether a resource is a group member other than the last. */
   boolean isEarlierMember(String id) {
-    return isMember(id) && members(id).get(members(id).size() - 1) != resources.get(id);
+    return isInGroup(id) && members(id).get(members(id).size() - 1) != resources.get(id);
   }
 
   private List<Element> members(String member) {
@@ -303,7 +303,7 @@ final class ClusterShape {
    */
   boolean isGroupWithDependents(String id) {
     Element resource = resources.get(id);
-    Element group = isMember(id) ? resource.parent() : resource;
+    Element group = isInGroup(id) ? resource.parent() : resource;
     return group != null
         && group.is("group")
         && (isPrimary(group.id())
@@ -384,7 +384,7 @@ final class ClusterShape {
     return resource != null
         && (isPrimary(id)
             || isGroup(id)
-            || isMember(id)
+            || isInGroup(id)
             || resource.child("group") != null
             || meta(resource, "remote-node") != null);
   }
