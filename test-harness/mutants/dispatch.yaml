@@ -76,8 +76,8 @@
   safeguard: A node receives actions only after a quorum has stored a configuration that lists it.
   section: action-dispatch
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'nodes.stream().allMatch(registry::isRecorded)'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'allAre(action, NodeFact.RECORDED)'
       replace: 'true'
 
 - name: dispatch-to-awaited-executor
@@ -87,8 +87,8 @@
   section: action-dispatch
   executors: true
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'term.followers().isIntroduced(action.node())'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'facts.is(action.node(), NodeFact.REGISTERED)'
       replace: 'true'
     - class: io.rulemaker.membership.leader.ActionDispatcher
       find: 'term.followers().instance(node)'
@@ -98,9 +98,9 @@
   safeguard: A start, promotion or migration is sent only if it passes the exclusion check.
   section: action-dispatch
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'if (!obstacles.isEmpty())'
-      replace: 'if (false)'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'obstacles.isEmpty()'
+      replace: 'true'
 
 - name: brokers-do-not-confirm
   safeguard: >-

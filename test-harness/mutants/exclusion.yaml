@@ -11,9 +11,9 @@
     A live migration begins only after its target has reserved the instance.
   section: live-migration
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'action.request().migrationTarget() == null'
-      replace: 'true'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'action.request().migrationTarget() != null'
+      replace: 'false'
 
 - name: holder-counts-as-stopped
   safeguard: >-
@@ -23,8 +23,8 @@
     - class: io.rulemaker.membership.NodeRecord
       find: 'running.isEmpty()'
       replace: 'true'
-    - class: io.rulemaker.membership.leader.registry.NodeRegistry
-      find: 'contact == null || !recordsApplied'
+    - class: io.rulemaker.membership.leader.registry.RegistryInvariant
+      find: 'contact == null || !registry.areRecordsApplied()'
       replace: 'true'
 
 - name: reservation-released-early

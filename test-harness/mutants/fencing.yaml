@@ -23,8 +23,8 @@
   section: fencing
   test: io.rulemaker.membership.FencedIncarnationTest#recoveryWaitsUntilTheFencingIsCommitted
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'registry.areFencingsRecorded()'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'facts.is(PartitionFact.FENCINGS_RECORDED)'
       replace: 'true'
 
 - name: unfencing-before-commit
@@ -33,17 +33,17 @@
   section: fencing
   test: io.rulemaker.membership.FencedIncarnationTest#unfencingWaitsUntilTheReturnIsCommitted
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'unfences && !isReady(action)'
-      replace: 'false'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'facts.is(target, NodeFact.RECORDED) && facts.is(PartitionFact.SOLE_WRITER)'
+      replace: 'true'
 
 - name: lost-node-is-unfenced
   safeguard: Only a connected node is unfenced.
   section: fencing
   test: io.rulemaker.membership.FencedIncarnationTest#changeOfTheDeviceDoesNotUnfenceALostNode
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: 'unfences && guard.contact(target) != Contact.ADMITTED'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'unfences && !facts.is(target, NodeFact.ADMITTED)'
       replace: 'false'
 
 - name: unfencing-during-fencing
@@ -51,9 +51,9 @@
   section: fencing
   test: io.rulemaker.membership.FencedIncarnationTest#unfencingThatIsDueDuringAFencingDoesNotUndoIt
   edits:
-    - class: io.rulemaker.membership.leader.ActionDispatcher
-      find: '!fencings.mayTakeEffect(target)'
-      replace: 'true'
+    - class: io.rulemaker.membership.leader.DispatchDecider
+      find: 'facts.is(target, NodeFact.MAY_YET_BE_FENCED)'
+      replace: 'false'
 
 - name: fencing-during-unfencing
   safeguard: A fencing waits for the pending unfencings of its target.

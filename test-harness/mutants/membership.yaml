@@ -6,7 +6,7 @@
       find: 'expected.before() == null'
       replace: 'true'
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'quorum.isQuorum(votes) &&'
+      find: 'isQuorum(votes) &&'
       replace: ''
 
 - name: new-member-votes
@@ -58,8 +58,8 @@
     A run would need a third member to lead before it has a vote, the voters to fence each other,
     and a write before that leader detects the loss of its voter.
   edits:
-    - class: io.rulemaker.membership.leader.registry.NodeRegistry
-      find: 'silent.stream().noneMatch(quorum.counter()::canAttest)'
+    - class: io.rulemaker.membership.leader.registry.Peers
+      find: 'followers.stream().filter(counter::canAttest).allMatch(responded::contains)'
       replace: 'true'
 
 - name: ignore-policy-changed-while-peer-absent

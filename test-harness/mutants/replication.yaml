@@ -3,8 +3,8 @@
   section: configuration-replication
   edits:
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'return suffices.test(storedBy)'
-      replace: 'return !storedBy.isEmpty()'
+      find: 'suffices(storedBy, after, omitsDisks)'
+      replace: '!storedBy.isEmpty()'
 
 - name: version-ignores-term
   safeguard: Configurations are ordered by the term of their write before their epoch.
@@ -67,5 +67,5 @@
   test: io.rulemaker.membership.UnwritableMemberTest#oneOfThreeDisksCommitsNothing
   edits:
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: '!unwritable.isEmpty() && isInEveryQuorum(votes)'
-      replace: '!unwritable.isEmpty()'
+      find: 'omitsDisks && isInEveryQuorum(votes)'
+      replace: 'omitsDisks'

@@ -34,8 +34,8 @@
     down.
   section: special-cases
   edits:
-    - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'registry.isSoleWriter() || !control.fences()'
+    - class: io.rulemaker.membership.leader.replication.Replication
+      find: 'isSoleWriter() || !control.fences()'
       replace: 'true'
 
 - name: two-node-quorate-before-seeing-peer
@@ -60,8 +60,8 @@
   section: special-cases
   edits:
     - class: io.rulemaker.membership.leader.replication.WriteQuorum
-      find: 'byAll && mayWrite()'
-      replace: '!storedBy.isEmpty() && mayWrite()'
+      find: 'byAll && mayWrite'
+      replace: '!storedBy.isEmpty() && mayWrite'
 
 - name: no-second-turn
   safeguard: A leader whose follower may hold another preferred survivor waits two turns.

@@ -86,10 +86,16 @@ public final class QuorumCounter {
   }
 
   public QuorumCounter(PolicySet policies, Settings settings) {
-    this.policies = policies;
+    this(
+        policies,
+        Members.first(settings.members(), Map.of(), settings.twoNode()),
+        Voters.of(settings.members(), settings.options()));
+  }
 
-    this.members = Members.first(settings.members(), Map.of(), settings.twoNode());
-    this.voters = Voters.of(settings.members(), settings.options());
+  public QuorumCounter(PolicySet policies, Members members, Voters voters) {
+    this.policies = policies;
+    this.members = members;
+    this.voters = voters;
   }
 
   /** Returns the member list that was last passed to {@link #expect}, or the initial list. */
@@ -197,6 +203,13 @@ public final class QuorumCounter {
     return enough(present, expected.members(), expected.options())
         && (expected.before() == null
             || enough(present, expected.before(), expected.optionsBefore()));
+  }
+
+  /** Returns whether members would have quorum if all had been seen, and none were recovering. */
+  public boolean enoughWithoutWaitForAll(Collection<String> present, Voters expected) {
+    QuorumCounter unrestricted = new QuorumCounter(policies, members, expected);
+    unrestricted.recordAllMembersSeen();
+    return unrestricted.enough(present);
   }
 
   private boolean enough(Collection<String> present, Set<String> counted, QuorumOptions settings) {

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Quorum {
   private final LocalNode self;
   private final MemberView view;
-  private final PolicySet rules;
   private final QuorumCounter counter;
 
   /** Whether any adopted CIB has listed this node as a member. */
@@ -36,7 +35,6 @@ public final class Quorum {
   public Quorum(LocalNode self, MemberView view, PolicySet rules) {
     this.self = self;
     this.view = view;
-    this.rules = rules;
     this.counter = new QuorumCounter(rules, self.settings().quorum());
   }
 
@@ -172,10 +170,7 @@ public final class Quorum {
 
   /** Returns whether the given members would form a quorum of other voters. */
   public boolean isQuorumWithoutWaitForAll(Collection<String> present, Voters expected) {
-    QuorumCounter unrestricted = new QuorumCounter(rules, self.settings().quorum());
-    unrestricted.expect(members(), expected);
-    unrestricted.recordAllMembersSeen();
-    return unrestricted.enough(present);
+    return counter.enoughWithoutWaitForAll(present, expected);
   }
 
   /** Returns whether a CIB lets a partition without quorum act as if it had quorum. */

@@ -330,11 +330,8 @@ public final class WitnessVote {
     return all;
   }
 
-  /**
-   * Returns whether the witness has granted its vote in this term and persisted this configuration
-   * version as the minimum for future votes. The first call for a version sends the request.
-   */
-  public boolean hasStoredVersion(Element cib, long inTerm) {
+  /** Asks the witness to store the version of a CIB, unless it was asked already. */
+  public void requestStorage(Element cib, long inTerm) {
     ConfigurationVersion version = ConfigurationVersion.of(new MemberDocument(0, inTerm, cib));
     if (!version.equals(minVersion)) {
       minVersion = version;
@@ -346,7 +343,11 @@ public final class WitnessVote {
               : null;
       requestVote(inTerm);
     }
-    return last != null && holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;
+  }
+
+  /** Returns whether the witness has stored the version of the last {@link #requestStorage}. */
+  public boolean hasStoredRequestedVersion(long inTerm) {
+    return last != null && holdsVote(inTerm) && last.minVersion().compareTo(minVersion) >= 0;
   }
 
   /** Returns whether the witness refused because it has already voted in a higher term. */

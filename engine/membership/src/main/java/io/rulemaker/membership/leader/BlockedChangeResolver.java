@@ -53,7 +53,10 @@ final class BlockedChangeResolver {
    * pending or expected.
    */
   void check() {
-    if (retrying || replication.idle() || replication.isSoleWriter() || registry.othersAreDown()) {
+    if (retrying
+        || replication.idle()
+        || replication.isSoleWriter()
+        || registry.peers().othersAreDown()) {
       return;
     }
     for (String peer : quorum.counter().established()) {

@@ -29,6 +29,7 @@ import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.model.Holder;
 import io.rulemaker.scheduler.model.Holder.Contact;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -501,7 +502,7 @@ final class HolderResolver {
   private void fence(String node) {
     ObservedNode seen = control.nodeNamed(node);
     if ((seen != null && seen.unclean())
-        || !(term.hasConfirmedQuorum() || "ignore".equals(control.noQuorumPolicy()))
+        || !(term.hasConfirmedQuorum() || control.hasNoQuorumPolicy(QuorumPolicy.IGNORE))
         || pause.reconnecting().contains(node)
         || fencings.targets().contains(node)) {
       return;

@@ -23,6 +23,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.registry.RegistryInvariant;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.LeaderWork;
@@ -225,7 +226,8 @@ public record Leadership(
       loop.updatePromises();
     }
     if (context.control().isIdle()) {
-      context.registry().checkAgreement();
+      RegistryInvariant.check(
+          context.registry(), context.term().followers(), context.control().cib());
     }
     loop.membership().advance();
     loop.membership().updateRegistry();

@@ -104,7 +104,7 @@ final class MembershipUpdater {
    * node to stop the resources that it leaves running.
    */
   boolean isLeaveCommitted(String node) {
-    return registry.isLeaveRecorded(node) && !fencings.targets().contains(node);
+    return registry.versionsOf(node).isLeaveRecorded() && !fencings.targets().contains(node);
   }
 
   private void submit(Event event) {

@@ -110,7 +110,7 @@ public final class Partition {
    * absent members are known to be down.
    */
   void confirmedDown() {
-    if (registry.othersAreDown()) {
+    if (registry.peers().othersAreDown()) {
       quorum.counter().recordAllMembersSeen();
       recountVotes();
     }

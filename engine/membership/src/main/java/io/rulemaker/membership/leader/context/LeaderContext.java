@@ -65,7 +65,11 @@ public record LeaderContext(
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
-    publisher.publishStopsFrom(registry::uncommittedStops);
+    publisher.publishStopsFrom(
+        () -> {
+          registry.forgetCommittedStops();
+          return registry.uncommittedStops();
+        });
     WatchdogPromises promises =
         new WatchdogPromises(
             member,

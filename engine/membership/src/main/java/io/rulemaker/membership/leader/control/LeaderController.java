@@ -28,6 +28,7 @@ import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.config.OptionsReader;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -116,6 +117,11 @@ public final class LeaderController {
   /** Returns whether fencing is enabled, as of the last decision. */
   public boolean fences() {
     return controller.decision() == null || controller.decision().fencingEnabled();
+  }
+
+  /** Returns whether the last decision has this no-quorum-policy; false before the first. */
+  public boolean hasNoQuorumPolicy(QuorumPolicy policy) {
+    return controller.decision() != null && controller.decision().noQuorumPolicy() == policy;
   }
 
   /**

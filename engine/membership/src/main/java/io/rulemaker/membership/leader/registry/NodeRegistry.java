@@ -4,7 +4,6 @@ import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Hold;
 import io.rulemaker.controller.status.NodeState;
-import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.FetchResponse;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecord.State;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,11 +131,21 @@ public final class NodeRegistry {
     return records.getOrDefault(node, NodeRecord.NONE);
   }
 
-  /**
-   * Returns the records that the next CIB must store. Executors that are down need none, unless
-   * they must stay out.
-   */
-  public NodeRecords recordsToCommit() {
+  /** Returns the current records. Call {@link #forgetObsolete} before storing them. */
+  public NodeRecords records() {
+    return new NodeRecords(records);
+  }
+
+  public RecordVersions versionsOf(String node) {
+    return new RecordVersions(
+        recordOf(node),
+        committed.recordsOf(node).toList(),
+        new RecordVersions.Commit(
+            term.quorate(), committed.isWrittenIn(term), quorum.counter().usesTwoNodeQuorum()));
+  }
+
+  /** Forgets what no CIB may store. Executors that are down need no record, unless fenced. */
+  public void forgetObsolete() {
     records
         .keySet()
         .removeIf(
@@ -147,55 +155,20 @@ public final class NodeRegistry {
                     && !(recordOf(node).fenced()
                         && (control.mayUnfence() || control.isRemote(node))));
     forgetUnprovableStates();
-    return new NodeRecords(records);
-  }
-
-  /**
-   * Returns whether every future leader will know that a node may run resources. That needs a
-   * commit in this term, because an earlier leader may have partially replicated a newer CIB. With
-   * {@code two_node}, a member receives every such CIB before it can have quorum alone.
-   */
-  public boolean isRecorded(String node) {
-    NodeRecord current = recordOf(node);
-    if (!term.quorate()) {
-      // Nothing can be committed. If the record is outdated, this incarnation was fenced by a
-      // device, or its own activation rule rejects the action.
-      return committed
-          .recordsOf(node)
-          .allMatch(stored -> stored.mayRun() && stored.isIncarnationOf(current.instance()));
-    }
-    return (committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum())
-        && committed.recordsOf(node).allMatch(stored -> stored.covers(current));
-  }
-
-  /** Returns whether no other leader can rely on a fencing of a node's current incarnation. */
-  public boolean mayRestoreAccess(String node) {
-    return isRecorded(node) && isSoleWriter();
   }
 
   /** Returns whether no future leader can unfence an incarnation that this leader has fenced. */
   public boolean areFencingsRecorded() {
     return !control.mayUnfence()
-        || fenced.stream()
-            .filter(node -> recordOf(node).fenced())
-            .allMatch(node -> committed.recordsOf(node).allMatch(NodeRecord::fenced));
+        || fenced.stream().map(this::versionsOf).allMatch(RecordVersions::isFencingRecorded);
   }
 
-  /**
-   * Returns whether every future leader will see that a node has left, and what it left running.
-   */
-  public boolean isLeaveRecorded(String node) {
-    return committed.isWrittenIn(term)
-        && committed
-            .recordsOf(node)
-            .allMatch(
-                stored ->
-                    !stored.mayRun() && stored.leftRunning().equals(recordOf(node).leftRunning()));
+  public void forgetCommittedStops() {
+    stopped.keySet().removeIf(node -> versionsOf(node).isLeaveRecorded());
   }
 
   /** Returns the value of {@link StatusReplica#STOPS}; null if all stops are committed. */
   public @Nullable String uncommittedStops() {
-    stopped.keySet().removeIf(this::isLeaveRecorded);
     return stopped.isEmpty() ? null : String.join(" ", stopped.values());
   }
 
@@ -257,7 +230,7 @@ public final class NodeRegistry {
     List<String> lost = new ArrayList<>(change.lost());
     Set<String> left = new LinkedHashSet<>(change.left());
     recordsApplied = true;
-    for (String node : new NodeRecords(records).names(State.DOWN)) {
+    for (String node : records().names(State.DOWN)) {
       if (!term.followers().has(node)) {
         guard.release(node);
         if (lost.remove(node) || !isExpectedDown(node)) {
@@ -288,28 +261,17 @@ public final class NodeRegistry {
     }
   }
 
-  /** Returns whether all members that are not followers are known to be down. */
-  public boolean othersAreDown() {
-    Set<String> others = new HashSet<>(quorum.counter().established());
-    others.removeAll(term.followers().names());
-    return others.stream()
-        .allMatch(node -> isExpectedDown(node) && guard.contact(node) != Contact.LOST);
+  public Peers peers() {
+    return new Peers(
+        quorum.counter(),
+        self.name(),
+        term.followers().names(),
+        term.followers().respondedSince(memberDownMs),
+        node -> isExpectedDown(node) && guard.contact(node) != Contact.LOST);
   }
 
-  /**
-   * Returns whether no other leader can have quorum. With {@code two_node}, the peer must follow or
-   * be down, and the voters may have fenced each other. A voter that leads has survived that race.
-   * A leader without a vote needs a response from its voter.
-   */
-  public boolean isSoleWriter() {
-    if (!quorum.counter().usesTwoNodeQuorum()) {
-      return true;
-    }
-    List<String> silent = new ArrayList<>(term.followers().names());
-    silent.removeAll(term.followers().respondedSince(memberDownMs));
-    return othersAreDown()
-        && (quorum.counter().canAttest(self.name())
-            || silent.stream().noneMatch(quorum.counter()::canAttest));
+  boolean areRecordsApplied() {
+    return recordsApplied;
   }
 
   /**
@@ -343,40 +305,5 @@ public final class NodeRegistry {
   public void assumeDown(String node) {
     change(node, NodeRecord::forgotten);
     guard.release(node);
-  }
-
-  /** Asserts that the records, the followers, the guard and the status of an idle leader agree. */
-  public void checkAgreement() {
-    Set<String> joined =
-        NodeState.all(control.cib()).stream()
-            .filter(NodeState::hasJoined)
-            .map(NodeState::name)
-            .collect(Collectors.toSet());
-    Set<String> names = new HashSet<>(records.keySet());
-    names.addAll(term.followers().names());
-    names.addAll(term.followers().executors());
-    for (String node : names) {
-      NodeRecord known = recordOf(node);
-      Contact contact = guard.contact(node);
-      boolean serves = term.followers().has(node) && !leaveRequests.has(node);
-      boolean agree =
-          switch (known.state()) {
-            case MAY_RUN ->
-                serves
-                    ? contact == Contact.ADMITTED
-                        && term.followers().requireInstance(node).equals(known.instance())
-                    : contact == Contact.LOST || contact == Contact.AWAITED;
-            case LEFT_RUNNING -> !serves && contact == Contact.LEFT;
-            case DOWN, UNKNOWN -> !serves && (contact == null || !recordsApplied);
-          };
-      Invariant.check(
-          agree && joined.contains(node) == term.followers().has(node),
-          "a node's record, its follower, the guard and the status agree",
-          node,
-          known,
-          serves,
-          String.valueOf(contact),
-          joined.contains(node));
-    }
   }
 }

@@ -49,7 +49,8 @@ final class LeaderRecords {
 
   /** Writes all records except the tickets. */
   void writeTo(Element cib) {
-    registry.recordsToCommit().writeTo(cib);
+    registry.forgetObsolete();
+    registry.records().writeTo(cib);
     policies.known().writeTo(cib);
     NodeIndexes.of(committed.cib(), quorum.membersOf(committed.cib()).names()).writeTo(cib);
     MissedMembers.update(cib, quorum.membersOf(committed.cib()), upToDate);
@@ -63,7 +64,7 @@ final class LeaderRecords {
   TicketRecord ticketsAfter(Event.@Nullable TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
     return after.withHolders(
-        term.followers().instances(), registry.recordsToCommit().names(NodeRecord.State.MAY_RUN));
+        term.followers().instances(), registry.records().names(NodeRecord.State.MAY_RUN));
   }
 
   boolean supersede(Event.@Nullable TicketChanged change) {
@@ -78,7 +79,7 @@ final class LeaderRecords {
 
   /** Returns whether the committed CIB contains the current version of every record. */
   boolean areCommitted() {
-    NodeRecords nodes = registry.recordsToCommit();
+    NodeRecords nodes = registry.records();
     return nodes.equals(committed.nodes())
         && tickets
             .withHolders(term.followers().instances(), nodes.names(NodeRecord.State.MAY_RUN))

@@ -11,9 +11,12 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.LeaderWork;
 import io.rulemaker.membership.lease.Term;
@@ -41,7 +44,9 @@ public final class Replication {
   private final LeaderRecords records;
   private final Housekeeping housekeeping;
   private final DocumentBuilder builder;
-  private final WriteQuorum writeQuorum;
+  private final MemberView view;
+  private final WitnessVote witness;
+  private final NodeRegistry registry;
   private final ReplicationProgress progress;
   private final PolicyAgreement agreement;
   private final ReplicationInvariants invariants;
@@ -71,8 +76,9 @@ public final class Replication {
             records,
             new DeletionCheck(leader),
             leader.files());
-    this.writeQuorum =
-        new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
+    this.view = leader.member().view();
+    this.witness = leader.member().witness();
+    this.registry = leader.registry();
     this.progress = new ReplicationProgress(leader);
     this.agreement = new PolicyAgreement(leader);
     this.invariants =
@@ -110,7 +116,7 @@ public final class Replication {
   private boolean isBlockedByDisks() {
     return inProgress != null
         && !progress.failing().isEmpty()
-        && !writeQuorum.isPossibleWithout(progress.failing(), mayOmitDisks(inProgress));
+        && !writeQuorum().isPossibleWithout(progress.failing(), mayOmitDisks(inProgress));
   }
 
   /**
@@ -249,14 +255,36 @@ public final class Replication {
 
   /** Persists the {@link LeaderRecords} if any of them has changed. */
   public void writeRecords() {
-    if (idle() && isSoleWriter() && !records.areCommitted()) {
+    if (!idle() || !isSoleWriter()) {
+      return;
+    }
+    registry.forgetObsolete();
+    if (!records.areCommitted()) {
       add(new ConfigurationChange(null, "the active nodes changed", null));
     }
   }
 
   /** Returns whether no other leader can currently write. */
   public boolean isSoleWriter() {
-    return writeQuorum.registry().isSoleWriter();
+    return registry.peers().isSoleWriter();
+  }
+
+  /**
+   * Returns whether a client's change may start. With {@code two_node} and no fencing, a member can
+   * never confirm that its peer is down: during a partition each member changes its own copy, and
+   * the copy of the later leader wins.
+   */
+  boolean mayWrite() {
+    return isSoleWriter() || !control.fences();
+  }
+
+  private WriteQuorum writeQuorum() {
+    return new WriteQuorum(
+        quorum.counter(),
+        term.followers().names(),
+        term.votesOf(Set.of()),
+        view.isIsolated(),
+        mayWrite());
   }
 
   /**
@@ -265,7 +293,7 @@ public final class Replication {
    */
   public Optional<BlockedChange> blocked() {
     for (ConfigurationChange change : List.copyOf(waiting)) {
-      if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
+      if (!mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
         Optional<Reply> refusal = builder.build(change, committed.cib());
         // Building the CIB modifies the change object. Restore the requested configuration, because
@@ -313,7 +341,7 @@ public final class Replication {
         && inProgress.voters != null
         && term.quorate()
         && !canCommit(quorum.votersOf(inProgress.cib()))
-        && writeQuorum.isPossibleWithout(progress.failing(), /* mayOmitDisks= */ true)) {
+        && writeQuorum().isPossibleWithout(progress.failing(), /* mayOmitDisks= */ true)) {
       ConfigurationChange instead =
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();
@@ -328,7 +356,7 @@ public final class Replication {
   }
 
   private void next() {
-    while (inProgress == null && !waiting.isEmpty() && writeQuorum.mayWrite()) {
+    while (inProgress == null && !waiting.isEmpty() && mayWrite()) {
       ConfigurationChange change = waiting.remove();
       if (prepare(change)) {
         invariants.checkWrite(change);
@@ -397,14 +425,24 @@ public final class Replication {
     if (inProgress == null
         || !term.isActive()
         || !term.quorate()
-        || (inProgress.members != null && !isSoleWriter())
-        || !writeQuorum.isStored(
-            inProgress.cib(),
-            progress.storedBy(),
-            mayOmitDisks(inProgress) ? progress.unwritable() : Set.of())) {
+        || (inProgress.members != null && !isSoleWriter())) {
       return null;
     }
     ConfigurationChange change = inProgress;
+    Set<String> unwritable = mayOmitDisks(change) ? progress.unwritable() : Set.of();
+    boolean stored =
+        switch (writeQuorum()
+            .assess(quorum.votersOf(change.cib()), progress.storedBy(), unwritable)) {
+          case SUFFICIENT -> true;
+          case NEEDS_WITNESS -> {
+            witness.requestStorage(change.cib(), term.number());
+            yield witness.hasStoredRequestedVersion(term.number());
+          }
+          case INSUFFICIENT -> false;
+        };
+    if (!stored) {
+      return null;
+    }
     invariants.checkCommit(change, progress.storedBy());
     Set<String> storedBy = Set.copyOf(progress.storedBy());
     use(new MemberDocument(0, term.number(), change.cib()));
