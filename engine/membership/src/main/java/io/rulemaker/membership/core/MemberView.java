@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Incarnation;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.NodeRecord;
-import io.rulemaker.membership.NodeRecords;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,7 +100,10 @@ public final class MemberView {
 
   /** Returns the instance in the stored record of a node; null if there is none. */
   @Nullable String recordedInstanceOf(String node) {
-    return NodeRecords.of(disk.latest().requireCib()).get(node).instance();
+    return ClusterMetadata.read(disk.latest().requireCib(), self.settings())
+        .nodes()
+        .get(node)
+        .instance();
   }
 
   public void recordInstance(String node, String instance) {

@@ -6,10 +6,10 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
-import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 import java.util.List;
@@ -40,21 +40,15 @@ public final class Quorum {
 
   /** Adopts the members, voters and fenced instances of a stored CIB. */
   public void adopt(MemberDocument document) {
-    Members members = membersOf(document.requireCib());
-    counter.expect(members, votersOf(document.requireCib()));
+    ClusterMetadata metadata = metadataOf(document.requireCib());
+    counter.expect(metadata.members(), metadata.voters());
     wasMember |= includesSelf();
-    NodeRecords.of(document.requireCib()).all().forEach(view::learnFencing);
-    view.adopt(members, ConfigurationVersion.of(document));
+    metadata.nodes().all().forEach(view::learnFencing);
+    view.adopt(metadata.members(), ConfigurationVersion.of(document));
   }
 
-  /** Returns the member list of a CIB, or the list from node.yaml if the CIB has none. */
-  public Members membersOf(Element cib) {
-    return Members.of(cib).orElseGet(self.settings()::members);
-  }
-
-  public Voters votersOf(Element cib) {
-    return Voters.read(
-        cib, membersOf(cib).names(), self.settings().quorum().options().asProvisional());
+  public ClusterMetadata metadataOf(Element cib) {
+    return ClusterMetadata.read(cib, self.settings());
   }
 
   /**

@@ -164,7 +164,7 @@ public final class WitnessVote {
       return false;
     }
     Element cib = older.requireCib();
-    NodeRecords nodes = NodeRecords.of(cib);
+    NodeRecords nodes = quorum.metadataOf(cib).nodes();
     // This member may also have missed the fencing of an earlier incarnation of its own.
     NodeRecords fenced =
         nodes.with(
@@ -178,7 +178,7 @@ public final class WitnessVote {
     Element root = cib.copyWithoutChildren().set("num_updates", null);
     nodes
         .with(
-            quorum.membersOf(cib).names(),
+            quorum.metadataOf(cib).members().names(),
             known ->
                 known.fenced() || !known.leftRunning().isEmpty()
                     ? known
@@ -335,8 +335,8 @@ public final class WitnessVote {
     ConfigurationVersion version = ConfigurationVersion.of(new MemberDocument(0, inTerm, cib));
     if (!version.equals(minVersion)) {
       minVersion = version;
-      Set<String> members = quorum.membersOf(cib).names();
-      NodeRecords nodes = NodeRecords.of(cib);
+      Set<String> members = quorum.metadataOf(cib).members().names();
+      NodeRecords nodes = quorum.metadataOf(cib).nodes();
       stopDigest =
           members.stream().map(nodes::get).noneMatch(NodeRecord::mayRun)
               ? digestOf(cib, nodes)

@@ -183,7 +183,7 @@ public final class Election {
   private boolean hasQuorum(Set<String> votes) {
     MemberDocument newest = newestDocument();
     return !view.isIsolated()
-        && quorum.counter().enough(votes, quorum.votersOf(newest.requireCib()));
+        && quorum.counter().enough(votes, quorum.metadataOf(newest.requireCib()).voters());
   }
 
   /**

@@ -14,7 +14,6 @@ import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.NodeRecord;
-import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -137,7 +136,7 @@ public final class Takeover {
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
     return !isQuorate(source)
-        && !NodeRecords.of(cib).get(member).mayRun()
+        && !quorum.metadataOf(cib).nodes().get(member).mayRun()
         && !quorum.isIgnoredBy(cib);
   }
 
@@ -196,7 +195,8 @@ public final class Takeover {
    * lost.
    */
   private void findRegisteredNodes() {
-    for (String name : NodeRecords.of(document.requireCib()).names(NodeRecord.State.MAY_RUN)) {
+    for (String name :
+        quorum.metadataOf(document.requireCib()).nodes().names(NodeRecord.State.MAY_RUN)) {
       if (!follows(name)) {
         left.remove(name);
         List<String> category =
@@ -325,7 +325,7 @@ public final class Takeover {
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
     votes.values().forEach(state -> instances.add(state.vote().instance()));
-    TicketRecord committed = TicketRecord.of(document.requireCib());
+    TicketRecord committed = quorum.metadataOf(document.requireCib()).tickets();
     TicketRecord valid = committed.expiredUnlessHeldBy(instances);
     return self.options(document.requireCib()).text(ClusterProperties.UPGRADE).isPresent()
         ? valid.suspendedSince(committed)

@@ -6,16 +6,14 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Members;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.UnconfirmedChange;
-import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
-import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
@@ -107,7 +105,12 @@ public record Leadership(
     LocalNode self = member().self();
     // A longer time may never be committed, and the next leader would then not wait for it.
     Element cib = document.requireCib();
-    long timeoutMs = NodeRecords.of(cib).shortestLossDetectionMs(self.lossDetection(cib).ms());
+    long timeoutMs =
+        member()
+            .quorum()
+            .metadataOf(cib)
+            .nodes()
+            .shortestLossDetectionMs(self.lossDetection(cib).ms());
     self.lease().use(new LossDetection(timeoutMs), self.nowMs());
   }
 
@@ -270,9 +273,7 @@ public record Leadership(
     context.policies().known().writeTo(root);
     NodeIndexes.copy(committed, root);
     UnconfirmedChange.copy(committed, root);
-    Members.copy(committed, root);
-    Voters.copy(committed, root);
-    root.set(NodeRecords.ATTRIBUTE, committed.get(NodeRecords.ATTRIBUTE));
+    ClusterMetadata.copyForClients(committed, root);
     root.set(CibVersion.WRITTEN, committed.get(CibVersion.WRITTEN));
     Element configuration = context.control().cib().child("configuration").copy();
     return () -> {

@@ -2,25 +2,29 @@ package io.rulemaker.membership.lease;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
 import java.util.stream.Stream;
 
 /** The newest configuration that a leader has committed or inherited. */
 public final class CommittedCib {
+  private final MemberSettings settings;
   private MemberDocument document;
-  private NodeRecords nodes;
-  private NodeRecords proposedNodes;
+  private ClusterMetadata metadata;
+  private ClusterMetadata proposed;
 
-  public CommittedCib(MemberDocument inherited) {
+  public CommittedCib(MemberDocument inherited, MemberSettings settings) {
+    this.settings = settings;
     set(inherited);
   }
 
   public void set(MemberDocument committed) {
     document = committed;
-    nodes = NodeRecords.of(committed.requireCib());
-    proposedNodes = nodes;
+    metadata = ClusterMetadata.read(committed.requireCib(), settings);
+    proposed = metadata;
   }
 
   public MemberDocument document() {
@@ -44,19 +48,28 @@ public final class CommittedCib {
     return document.writtenIn() == term.number();
   }
 
+  public ClusterMetadata metadata() {
+    return metadata;
+  }
+
+  /** Returns the metadata of the change that is being replicated, or else the committed one. */
+  public ClusterMetadata proposed() {
+    return proposed;
+  }
+
   public NodeRecords nodes() {
-    return nodes;
+    return metadata.nodes();
   }
 
   /** Records that a change is being replicated, which the next leader may or may not inherit. */
   public void propose(Element cib) {
-    proposedNodes = NodeRecords.of(cib);
+    proposed = ClusterMetadata.read(cib, settings);
   }
 
   /**
    * Returns the committed record of a node, and its record in any change that is being replicated.
    */
   public Stream<NodeRecord> recordsOf(String node) {
-    return Stream.of(nodes.get(node), proposedNodes.get(node));
+    return Stream.of(nodes().get(node), proposed.nodes().get(node));
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.NodeRecord;
@@ -60,28 +61,30 @@ record DisasterRecovery(
     view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
-    NodeRecords nodes = NodeRecords.of(cib);
+    ClusterMetadata metadata = quorum.metadataOf(cib);
+    NodeRecords nodes = metadata.nodes();
     // A node that was down may have rejoined in a lost version.
-    nodes
-        .with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten)
-        .with(lost, NodeRecord::confirmedDown)
-        .writeTo(cib);
+    metadata =
+        metadata.with(
+            nodes
+                .with(nodes.names(NodeRecord.State.DOWN), NodeRecord::forgotten)
+                .with(lost, NodeRecord::confirmedDown));
     if (!lost.isEmpty()) {
-      Members members = quorum.membersOf(cib);
+      Members members = metadata.members();
       for (String member : lost) {
         members = members.withMemberRemoving(member);
       }
-      votersWithout(lost, cib).writeTo(cib);
-      members.writeTo(cib);
+      metadata = metadata.with(members, votersWithout(lost, metadata));
     }
+    metadata.writeTo(cib);
     disk.store(term, cib, problem -> {});
     disk.endRecovery(problem -> client.accept(complete(term, problem)));
   }
 
   /** The witness may be lost too. Otherwise it gets its vote again if that is needed. */
-  private Voters votersWithout(List<String> lost, Element cib) {
-    Voters before = quorum.votersOf(cib);
-    Set<String> staying = new TreeSet<>(quorum.membersOf(cib).names());
+  private Voters votersWithout(List<String> lost, ClusterMetadata metadata) {
+    Voters before = metadata.voters();
+    Set<String> staying = new TreeSet<>(metadata.members().names());
     staying.removeAll(lost);
     Set<String> voters = before.memberNames();
     voters.addAll(view.members());
@@ -133,8 +136,8 @@ record DisasterRecovery(
     if (state.current() instanceof Voted || state.election() != null || disk.isBusy()) {
       return temporary("an election is in progress.");
     }
-    Element cib = newestDocument().requireCib();
-    Set<String> members = quorum.membersOf(cib).names();
+    ClusterMetadata metadata = quorum.metadataOf(newestDocument().requireCib());
+    Set<String> members = metadata.members().names();
     for (String member : lost) {
       if (!members.contains(member)) {
         return invalid("'" + member + "' is not one of the members " + members + ".");
@@ -142,7 +145,7 @@ record DisasterRecovery(
         return invalid("'" + member + "' is connected, so it is not lost.");
       }
     }
-    Voters voters = lost.isEmpty() ? quorum.voters() : votersWithout(lost, cib);
+    Voters voters = lost.isEmpty() ? quorum.voters() : votersWithout(lost, metadata);
     if (!quorum.includesSelf()
         || view.isIsolated()
         || !quorum.isQuorumWithoutWaitForAll(witness.withKnownWitness(view.members()), voters)) {

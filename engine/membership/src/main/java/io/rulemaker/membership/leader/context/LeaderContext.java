@@ -44,7 +44,7 @@ public record LeaderContext(
   public static LeaderContext create(MemberContext member, Election won) {
     LocalNode self = member.self();
     Takeover start = new Takeover(member, won);
-    CommittedCib committed = new CommittedCib(start.document());
+    CommittedCib committed = new CommittedCib(start.document(), self.settings());
     FencingCoordinator fencings = new FencingCoordinator(member, start.before().fencings());
     won.votes()
         .forEach((node, state) -> fencings.inheritedCalls().replace(node, state.fenceCalls()));

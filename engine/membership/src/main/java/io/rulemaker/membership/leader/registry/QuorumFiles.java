@@ -1,6 +1,5 @@
 package io.rulemaker.membership.leader.registry;
 
-import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter.Settings;
 import io.rulemaker.controller.QuorumOptionText;
 import io.rulemaker.controller.QuorumOptions;
@@ -49,10 +48,14 @@ public final class QuorumFiles {
 
   public void add(String node, FetchResponse state) {
     Settings file = files.compute(node, (name, earlier) -> state.file());
-    if (file != null && Members.of(committed.cib()).isEmpty() && file.twoNode() != own.twoNode()) {
+    if (file != null
+        && !committed.metadata().hasStoredMembers()
+        && file.twoNode() != own.twoNode()) {
       control.note(
           "two_node is set in the node.yaml of only one member, so both are required for quorum: enable it with 'rulemaker cluster quorum two_node=true'",
-          () -> Members.of(committed.cib()).filter(Members::twoNode).isEmpty());
+          () ->
+              !committed.metadata().hasStoredMembers()
+                  || !committed.metadata().members().twoNode());
     }
   }
 

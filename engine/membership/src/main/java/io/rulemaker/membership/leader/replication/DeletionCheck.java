@@ -2,7 +2,6 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.NodeRecord;
-import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.scheduler.model.Holder;
 import java.util.Optional;
@@ -26,7 +25,13 @@ record DeletionCheck(LeaderContext leader) {
     if (!leader.member().self().options(changed).fencingEnabled()) {
       return Optional.empty();
     }
-    return NodeRecords.of(changed).names(NodeRecord.State.MAY_RUN).stream()
+    return leader
+        .member()
+        .quorum()
+        .metadataOf(changed)
+        .nodes()
+        .names(NodeRecord.State.MAY_RUN)
+        .stream()
         .filter(node -> !leader.term().followers().has(node))
         .filter(node -> deletes(node, active, changed))
         .findFirst()

@@ -12,6 +12,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumOptions;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
@@ -22,6 +23,7 @@ import io.rulemaker.membership.configuration.SizeLimits;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.registry.QuorumFiles;
+import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.TimeoutCheck;
@@ -43,10 +45,11 @@ record DocumentBuilder(
   /**
    * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
    *
-   * @param active the committed CIB; not modified
+   * @param committed the CIB that it changes; not modified
    * @return the rejection if the change cannot be made; otherwise empty
    */
-  Optional<Reply> build(ConfigurationChange change, Element active) {
+  Optional<Reply> build(ConfigurationChange change, CommittedCib committed) {
+    Element active = committed.cib();
     CibVersion version = CibVersion.of(active);
     String written = active.get(CibVersion.WRITTEN);
     boolean outdated =
@@ -90,13 +93,15 @@ record DocumentBuilder(
               .orElse("no change is awaiting confirmation"));
     }
     change.cib = active.copy();
+    Voters voters = votersAfter(change, committed.metadata());
+    Members members;
     try {
-      writeMembers(change, active);
+      members = membersAfter(change, committed.metadata()).withVotersPromoted(voters);
     } catch (Require.InvalidFieldException e) {
       return Optional.of(
           ConfigurationChange.rejection(Kind.INVALID, requireNonNull(e.getMessage())));
     }
-    records.writeTo(change.cib());
+    records.writeTo(change.cib(), members, voters, change.ticket);
     if (change.undoAfterMs != 0) {
       UnconfirmedChange.remove(change.cib());
     }
@@ -148,7 +153,7 @@ record DocumentBuilder(
   }
 
   private boolean ignoresQuorumUnsafely(Element cib) {
-    Set<String> nodes = new HashSet<>(quorum.membersOf(cib).names());
+    Set<String> nodes = new HashSet<>(quorum.metadataOf(cib).members().names());
     // A connection resource defines an executor, which has no node entry until it joins.
     cib.child("configuration").childrenOf("resources").stream()
         .filter(ExecutorNodes::isConnection)
@@ -193,24 +198,24 @@ record DocumentBuilder(
   }
 
   /**
-   * Writes the member list and the voters. The first commit adopts the settings of the members'
-   * files. Options that change who has quorum need a joint change instead; see {@link
-   * VoterChanges}.
+   * The first commit adopts the settings of the members' files. Options that change who has quorum
+   * need a joint change instead; see {@link VoterChanges}.
    */
-  private void writeMembers(ConfigurationChange change, Element active) {
-    Voters voters = change.voters == null ? quorum.votersOf(active) : change.voters;
-    if (voters.options().provisional() && voters.before() == null) {
-      QuorumOptions adopted =
-          files.agreedOptions().filter(QuorumOptions::countsMajority).orElse(voters.options());
-      voters = Voters.of(voters.members(), adopted);
+  private Voters votersAfter(ConfigurationChange change, ClusterMetadata active) {
+    Voters voters = change.voters == null ? active.voters() : change.voters;
+    if (!voters.options().provisional() || voters.before() != null) {
+      return voters;
     }
+    return Voters.of(
+        voters.members(),
+        files.agreedOptions().filter(QuorumOptions::countsMajority).orElse(voters.options()));
+  }
+
+  private Members membersAfter(ConfigurationChange change, ClusterMetadata active) {
     Members members =
-        Members.of(active)
-            .orElseGet(() -> quorum.membersOf(active).withTwoNode(files.agreeOnTwoNode()));
-    if (change.members != null) {
-      members = change.members.apply(members);
-    }
-    members.withVotersPromoted(voters).writeTo(change.cib());
-    voters.writeTo(change.cib());
+        active.hasStoredMembers()
+            ? active.members()
+            : active.members().withTwoNode(files.agreeOnTwoNode());
+    return change.members == null ? members : change.members.apply(members);
   }
 }

@@ -106,7 +106,8 @@ public final class Housekeeping {
   private void addMembers(Element configuration, List<String> members) {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
-      Members.MemberEntry entry = quorum.membersOf(disk.latest().requireCib()).all().get(member);
+      Members.MemberEntry entry =
+          quorum.metadataOf(disk.latest().requireCib()).members().all().get(member);
       if (entry != null && nodes.child("node", "uname", member) == null) {
         int id = entry.number() + 1;
         while (nodes.child("node", "id", Integer.toString(id)) != null) {
@@ -167,7 +168,7 @@ public final class Housekeeping {
    * only the nodes in that copy, so the cluster must not grow.
    */
   boolean absentMemberIgnoresQuorum(Element cib) {
-    Members members = quorum.membersOf(cib);
+    Members members = quorum.metadataOf(cib).members();
     return !term.followers().names().containsAll(members.names(Members.State.MEMBER))
         && IgnoredQuorum.isCombinedWithFencing(cib)
         && !IgnoredQuorum.isUnsafe(cib, members.names());

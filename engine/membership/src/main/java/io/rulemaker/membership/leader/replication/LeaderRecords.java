@@ -2,12 +2,14 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.NodeIndexes;
 import io.rulemaker.controller.TicketRecord;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.ClusterMetadata;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -19,12 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the {@link
- * NodeRecords}, the policy record, the tickets, the {@link NodeIndexes} and the {@link
- * MissedMembers}.
+ * ClusterMetadata}, the policy record, the {@link NodeIndexes} and the {@link MissedMembers}.
  */
 final class LeaderRecords {
   private final LocalNode self;
-  private final Quorum quorum;
   private final Term term;
   private final CommittedCib committed;
   private final NodeRegistry registry;
@@ -38,7 +38,6 @@ final class LeaderRecords {
 
   LeaderRecords(LeaderContext leader) {
     this.self = leader.member().self();
-    this.quorum = leader.member().quorum();
     this.term = leader.term();
     this.committed = leader.committed();
     this.registry = leader.registry();
@@ -47,24 +46,29 @@ final class LeaderRecords {
     this.tickets = leader.start().tickets();
   }
 
-  /** Writes all records except the tickets. */
-  void writeTo(Element cib) {
+  /**
+   * Writes all records into a copy of the committed CIB.
+   *
+   * @param change the change of a ticket; null for none
+   */
+  void writeTo(Element cib, Members members, Voters voters, Event.@Nullable TicketChanged change) {
     registry.forgetObsolete();
-    registry.records().writeTo(cib);
+    ClusterMetadata before = committed.metadata();
+    TicketRecord changed = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
+    current(changed).with(members, voters).writeTo(cib);
     policies.known().writeTo(cib);
-    NodeIndexes.of(committed.cib(), quorum.membersOf(committed.cib()).names()).writeTo(cib);
-    MissedMembers.update(cib, quorum.membersOf(committed.cib()), upToDate);
+    NodeIndexes.of(committed.cib(), before.members().names()).writeTo(cib);
+    MissedMembers.update(cib, before.members(), members, upToDate);
   }
 
-  /**
-   * Returns the tickets and their current holders after applying a change.
-   *
-   * @param change the ticket change; null for none
-   */
-  TicketRecord ticketsAfter(Event.@Nullable TicketChanged change) {
-    TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
-    return after.withHolders(
-        term.followers().instances(), registry.records().names(NodeRecord.State.MAY_RUN));
+  /** Returns the committed metadata with the current node records, and the tickets' holders. */
+  private ClusterMetadata current(TicketRecord grants) {
+    NodeRecords nodes = registry.records();
+    Set<String> mayBeUp = nodes.names(NodeRecord.State.MAY_RUN);
+    return committed
+        .metadata()
+        .with(nodes)
+        .with(grants.withHolders(term.followers().instances(), mayBeUp));
   }
 
   boolean supersede(Event.@Nullable TicketChanged change) {
@@ -74,16 +78,12 @@ final class LeaderRecords {
   void handleCommit(Set<String> storedBy) {
     upToDate = storedBy;
 
-    tickets = TicketRecord.of(committed.cib());
+    tickets = committed.metadata().tickets();
   }
 
   /** Returns whether the committed CIB contains the current version of every record. */
   boolean areCommitted() {
-    NodeRecords nodes = registry.records();
-    return nodes.equals(committed.nodes())
-        && tickets
-            .withHolders(term.followers().instances(), nodes.names(NodeRecord.State.MAY_RUN))
-            .equals(TicketRecord.of(committed.cib()))
+    return current(tickets).equals(committed.metadata())
         && policies.known().equals(PolicyRecord.of(committed.cib()));
   }
 
@@ -93,6 +93,6 @@ final class LeaderRecords {
    */
   boolean holdsExpiredGrants(String instance) {
     return tickets.holders().isEmpty()
-        && TicketRecord.of(committed.cib()).holders().containsValue(instance);
+        && committed.metadata().tickets().holders().containsValue(instance);
   }
 }

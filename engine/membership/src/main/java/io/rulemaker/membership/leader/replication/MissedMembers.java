@@ -22,11 +22,12 @@ final class MissedMembers {
    * Updates the record in a CIB that is a modified copy of the committed one.
    *
    * @param before the members in the committed CIB
+   * @param after the members in the copy
    * @param upToDate the members that are known to have stored the committed CIB
    */
-  static void update(Element cib, Members before, Set<String> upToDate) {
+  static void update(Element cib, Members before, Members after, Set<String> upToDate) {
     Set<String> recorded = read(cib);
-    Set<String> members = Members.of(cib).orElse(before).names();
+    Set<String> members = after.names();
     Set<String> missed = new TreeSet<>();
     for (String member : members) {
       for (String other : members) {

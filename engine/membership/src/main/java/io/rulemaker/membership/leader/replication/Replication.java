@@ -230,7 +230,7 @@ public final class Replication {
    *     invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
-    if (Members.of(committed.cib()).isEmpty() && isValid(how)) {
+    if (!committed.metadata().hasStoredMembers() && isValid(how)) {
       // Commit the list from node.yaml first. If the change were superseded by a CIB without a
       // list, a member that had stored it would take the voters from its updated node.yaml.
       requestMembers(UnaryOperator.identity(), "stored the member list", reply -> {});
@@ -295,7 +295,7 @@ public final class Replication {
     for (ConfigurationChange change : List.copyOf(waiting)) {
       if (!mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
-        Optional<Reply> refusal = builder.build(change, committed.cib());
+        Optional<Reply> refusal = builder.build(change, committed);
         // Building the CIB modifies the change object. Restore the requested configuration, because
         // the change is built again when it is dequeued.
         change.configuration = requested;
@@ -340,7 +340,7 @@ public final class Replication {
     if (inProgress != null
         && inProgress.voters != null
         && term.quorate()
-        && !canCommit(quorum.votersOf(inProgress.cib()))
+        && !canCommit(committed.proposed().voters())
         && writeQuorum().isPossibleWithout(progress.failing(), /* mayOmitDisks= */ true)) {
       ConfigurationChange instead =
           new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
@@ -376,12 +376,11 @@ public final class Replication {
       return false;
     }
     Element requested = change.configuration;
-    Optional<Reply> refusal = builder.build(change, committed.cib());
+    Optional<Reply> refusal = builder.build(change, committed);
     if (refusal.isPresent()) {
       change.reply(refusal.get());
       return false;
     }
-    records.ticketsAfter(change.ticket).writeTo(change.cib());
     return change.client == null || change.configuration == null || isAgreed(change, requested);
   }
 
@@ -432,7 +431,7 @@ public final class Replication {
     Set<String> unwritable = mayOmitDisks(change) ? progress.unwritable() : Set.of();
     boolean stored =
         switch (writeQuorum()
-            .assess(quorum.votersOf(change.cib()), progress.storedBy(), unwritable)) {
+            .assess(committed.proposed().voters(), progress.storedBy(), unwritable)) {
           case SUFFICIENT -> true;
           case NEEDS_WITNESS -> {
             witness.requestStorage(change.cib(), term.number());

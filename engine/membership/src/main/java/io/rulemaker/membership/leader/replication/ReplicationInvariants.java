@@ -18,7 +18,7 @@ record ReplicationInvariants(
 
   /** Checks that new voters are reached by joint consensus. */
   void checkVoterChange(Voters next) {
-    Voters current = quorum.votersOf(committed.cib());
+    Voters current = committed.metadata().voters();
     Invariant.check(
         next.before() == null
             ? next.equals(current.settled())
@@ -28,7 +28,7 @@ record ReplicationInvariants(
         "successive sets of voters are required jointly",
         current,
         next);
-    Set<String> members = quorum.membersOf(committed.cib()).names();
+    Set<String> members = committed.metadata().members().names();
     Invariant.check(
         members.containsAll(next.memberNames()),
         "every voter is on the member list",
@@ -39,8 +39,8 @@ record ReplicationInvariants(
   void checkWrite(ConfigurationChange change) {
     Invariant.check(term.isActive(), "a leader does not write after its term", term.number());
     checkVersion(change);
-    Voters current = quorum.votersOf(committed.cib());
-    Voters next = quorum.votersOf(change.cib());
+    Voters current = committed.metadata().voters();
+    Voters next = quorum.metadataOf(change.cib()).voters();
     boolean adoptsMajority =
         current.options().provisional()
             && next.options().countsMajority()
