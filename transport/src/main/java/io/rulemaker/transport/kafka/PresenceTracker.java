@@ -81,19 +81,23 @@ public final class PresenceTracker {
     return clock.nextStampMs();
   }
 
-  /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
+  /**
+   * Changes the loss detection time. Raising it does not revive nodes that have already failed, and
+   * a lower one does not apply to the silence that the previous one allowed.
+   */
   public void setLossDetectionMs(int ms) {
-    if (ms > lossDetectionMs) {
-      long lostAtMs = clock.elapsedMs() - limitMs();
-      seen.replaceAll(
-          (node, last) ->
-              last.atMs() > lostAtMs
-                  ? last
-                  : new Seen(
-                      last.instance(),
-                      last.rank(),
-                      clock.elapsedMs() - KafkaSettings.silenceLimitMs(ms)));
-    }
+    long nowMs = clock.elapsedMs();
+    long lostAtMs = nowMs - limitMs();
+    seen.replaceAll(
+        (node, last) -> {
+          boolean present = last.atMs() > lostAtMs;
+          if (ms > lossDetectionMs && !present) {
+            return new Seen(last.instance(), last.rank(), nowMs - KafkaSettings.silenceLimitMs(ms));
+          }
+          return ms < lossDetectionMs && present
+              ? new Seen(last.instance(), last.rank(), nowMs)
+              : last;
+        });
     lossDetectionMs = ms;
   }
 

@@ -88,6 +88,21 @@ class PresenceTrackerTest {
   }
 
   @Test
+  void lowerLimitDoesNotApplyToEarlierSilence() {
+    presenceTracker.setLossDetectionMs(10_000);
+    read(join("a"), 1, 100);
+    read(join("b"), 2, 100);
+    heartbeats("b", 2, 200, 4_000);
+
+    presenceTracker.setLossDetectionMs(2_000);
+
+    heartbeats("b", 2, 4_100, 5_500);
+    assertEquals(List.of("a", "b"), presenceTracker.members());
+    heartbeats("b", 2, 5_600, 7_000);
+    assertEquals(List.of("b"), presenceTracker.members());
+  }
+
+  @Test
   void doesNotCountBrokerOutageAsSilence() {
     read(join("a"), 1, 10);
     read(join("b"), 2, 400);
