@@ -30,10 +30,10 @@ class SameClusterNameTest {
   @Test
   void leadersDoNotDeposeEachOther() throws Exception {
     try (LocalBroker broker = new LocalBroker(directory, ChildJvm.testClassPath());
-        MemberChannel withoutId = lead(broker, "");
+        MemberChannel byDefault = lead(broker, "");
         MemberChannel first = lead(broker, ", cluster-id: '0000000000000001'");
         MemberChannel second = lead(broker, ", cluster-id: '0000000000000002'")) {
-      for (MemberChannel leader : List.of(withoutId, first, second)) {
+      for (MemberChannel leader : List.of(byDefault, first, second)) {
         assertLeads(leader);
       }
     }

@@ -12,6 +12,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.diagnostics.ClusterIncidents;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReport;
@@ -73,7 +74,8 @@ final class NodeNetwork implements ClusterLink.Listener {
       HostReport.Source report,
       Supplier<Reply> watchdog,
       Consumer<ClusterView> viewListener,
-      Consumer<Exclusion> exclusionListener) {
+      Consumer<Exclusion> exclusionListener)
+      throws ConfigException {
     this.loop = loop;
     this.nearMisses = new NearMissRecorder(config.node(), System::currentTimeMillis);
     this.current = current;

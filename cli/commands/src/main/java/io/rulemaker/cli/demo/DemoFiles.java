@@ -55,7 +55,7 @@ final class DemoFiles {
   private static final int MAX_PORT = 32_000;
   private static final int MAX_PORT_ATTEMPTS = 100;
 
-  private final String id = "demo-" + KeyFiles.newClusterId().substring(0, 8);
+  private final String clusterId = KeyFiles.newClusterId();
   private final Map<String, String> values = new HashMap<>();
   private final Path directory;
 
@@ -73,7 +73,8 @@ final class DemoFiles {
             .orElse("/tmp");
     directory =
         Files.createDirectory(
-            Path.of(parent, "rulemaker-" + id), PrivateFiles.DIRECTORY_PERMISSIONS);
+            Path.of(parent, "rulemaker-demo-" + clusterId.substring(0, 8)),
+            PrivateFiles.DIRECTORY_PERMISSIONS);
     values.put("DEMO", directory.toString());
     if (!Files.isExecutable(install("power", "power"))) {
       PrivateFiles.delete(directory);
@@ -102,8 +103,6 @@ final class DemoFiles {
             "WEB_PORT", "" + port, "CONSOLE_PORT", "" + (port + 1), "BUS_PORT", "" + (port + 2)));
     values.putAll(
         Map.of("WEB", access.web(), "CONSOLE", access.console(), "TOKEN", access.token()));
-    // Topics are named after the cluster, and others may use the same broker.
-    values.put("CLUSTER", broker == null ? "demo" : id);
     values.put(
         "BUS",
         broker == null ? "jgroups" : "{kafka: {bootstrap: '" + broker + "', replication: 1}}");
@@ -133,7 +132,7 @@ final class DemoFiles {
   }
 
   private MemberDocument configuration(ConsoleSettings console) {
-    MemberDocument document = ClusterFiles.initialDocument(values.get("CLUSTER"), NODES, Map.of());
+    MemberDocument document = ClusterFiles.initialDocument("demo", NODES, Map.of());
     Element configuration = document.cib().child("configuration");
     ConfigurationFiles sources = ConfigurationFiles.read(List.of(directory.toString()));
     try {
@@ -147,7 +146,6 @@ final class DemoFiles {
   }
 
   private void createNodes(MemberDocument document) throws IOException, CommandFailure {
-    String clusterId = KeyFiles.newClusterId();
     KeyList keys = KeyList.EMPTY;
     for (String node : NODES) {
       values.putAll(Map.of("NODE", node, "HOST", host(node)));

@@ -1,5 +1,5 @@
 node: @NODE@
-cluster: @CLUSTER@
+cluster: demo
 members:
   n1: 127.0.0.1:@BUS_PORT@
   n2: 127.0.0.2:@BUS_PORT@

@@ -135,7 +135,7 @@ class DemoTest {
         TestDemo demo = new TestDemo("--bootstrap " + broker.address())) {
       String web = awaitStart(demo);
       assertEquals("n2", servedBy(web));
-      assertNotEquals("", TestDemo.run("find", directory.toString(), "-name", "rulemaker.demo-*"));
+      assertNotEquals("", TestDemo.run("find", directory.toString(), "-name", "rulemaker.demo.*"));
 
       demo.type("fail n2\n");
       demo.await("start web on n3");

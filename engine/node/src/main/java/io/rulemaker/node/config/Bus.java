@@ -1,12 +1,15 @@
 package io.rulemaker.node.config;
 
+import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.jgroups.ExecutorChannel;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
+import java.io.IOException;
 import java.util.Map;
 
 /** The bus that carries the messages between members. */
@@ -16,7 +19,7 @@ public sealed interface Bus {
   String KAFKA = "kafka";
 
   /** Creates a node's channel without opening it. */
-  MemberChannel channel(NodeConfig config);
+  MemberChannel channel(NodeConfig config) throws ConfigException;
 
   /** Returns the minimum configurable failure detection timeout in milliseconds. */
   int minFailureDetectionMs();
@@ -50,7 +53,8 @@ public sealed interface Bus {
    * @param bootstrap the bootstrap broker addresses, as {@code host:port,…}
    * @param replication the replication factor of each topic
    * @param properties additional Kafka client properties, such as those for TLS and SASL
-   * @param clusterId the random ID that separates clusters of the same name; null if there is none
+   * @param clusterId the random ID that separates clusters of the same name; null for that of the
+   *     node key
    */
   record Kafka(String bootstrap, int replication, Map<String, String> properties, String clusterId)
       implements Bus {
@@ -59,17 +63,28 @@ public sealed interface Bus {
     }
 
     @Override
-    public MemberChannel channel(NodeConfig config) {
+    public MemberChannel channel(NodeConfig config) throws ConfigException {
       return new KafkaChannel(
           new KafkaSettings(
               config.node(),
-              clusterId == null ? config.cluster() : config.cluster() + "." + clusterId,
+              qualifiedName(config),
               bootstrap,
               properties,
               replication,
               config.key(),
               config.lossDetectionMs(),
               config.role().isExecutor()));
+    }
+
+    /** Returns the cluster's name and ID, after which its topics are named. */
+    String qualifiedName(NodeConfig config) throws ConfigException {
+      try {
+        String id =
+            clusterId != null ? clusterId : NodeKey.read(config.key()).publicKey().cluster();
+        return config.cluster() + "." + id;
+      } catch (IOException e) {
+        throw new ConfigException(e.getMessage(), e);
+      }
     }
 
     @Override

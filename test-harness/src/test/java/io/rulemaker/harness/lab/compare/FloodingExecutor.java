@@ -37,7 +37,7 @@ final class FloodingExecutor {
   private final MemberChannel channel;
   private volatile long term;
 
-  private FloodingExecutor(NodeConfig config) {
+  private FloodingExecutor(NodeConfig config) throws NodeConfig.ConfigException {
     this.config = config;
     this.channel = config.bus().channel(config);
   }
