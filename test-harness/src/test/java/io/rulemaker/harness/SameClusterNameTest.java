@@ -47,13 +47,13 @@ class SameClusterNameTest {
         node: a
         cluster: demo
         members: [a]
-        loss-detection: 30s
         bus: {kafka: {bootstrap: '%s', replication: 1%s}}
         """
             .formatted(broker.address(), idSetting);
     NodeConfig config =
         NodeConfigReader.parse(keys.of("a").key().resolveSibling("node.yaml"), yaml);
     MemberChannel channel = config.bus().channel(config);
+    channel.setLossDetection(30_000);
     CountDownLatch connected = new CountDownLatch(1);
     channel.open(
         arrival -> {

@@ -88,7 +88,7 @@ final class NodeNetwork implements ClusterLink.Listener {
         new WitnessLink(
             config.key(),
             config.node(),
-            new LossDetection(config.lossDetectionMs()),
+            LossDetection.DEFAULT,
             response -> loop.offer(new MemberInput.WitnessResponded(response)),
             this::nearlyLost);
     this.reports =

@@ -34,6 +34,7 @@ import io.rulemaker.node.config.ConfigWatch;
 import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.DataMount;
 import io.rulemaker.node.config.LocalDirectory;
+import io.rulemaker.node.config.LossDetectionMigration;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.decision.Decisions;
@@ -173,6 +174,7 @@ public final class NodeService {
         new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
     ConfigWatch watch = new ConfigWatch(file, written);
     manager.awaitHost(() -> watch.obstacle(() -> DataMount.LOCAL.obstacle(written.data())));
+    LossDetectionMigration.run(file, written, store);
     MemberDocument document = load();
     Optional<Members> stored = document == null ? Optional.empty() : Members.of(document.cib());
     this.membersFile = new MembersFile(file, written, stored);
@@ -224,7 +226,7 @@ public final class NodeService {
     this.timeline =
         new TimelineRecorder(
             config.data().resolve("incidents"),
-            config.lossDetectionMs(),
+            lossDetection.ms(),
             loop,
             loop::causes,
             clocks.wall(),
@@ -382,7 +384,7 @@ public final class NodeService {
             config.cluster(),
             config.quorum(),
             known.map(Members::addresses).orElse(config.members()),
-            config.lossDetectionMs(),
+            LossDetection.DEFAULT.ms(),
             config.bus().minFailureDetectionMs(),
             ZoneId.systemDefault(),
             instance);
@@ -518,13 +520,6 @@ public final class NodeService {
         "Using a loss detection time of {} (cluster property '{}')",
         timeout,
         LossDetection.PROPERTY);
-    int configuredMs = config.lossDetectionMs();
-    if (configuredMs != timeout.ms() && configuredMs != LossDetection.DEFAULT.ms()) {
-      LOG.warn(
-          "Ignoring 'loss-detection: {}' in node.yaml: the cluster-wide value takes precedence."
-              + " Remove the line, and use 'rulemaker property set loss-detection=...'",
-          new LossDetection(configuredMs));
-    }
     lossDetection = timeout;
     network.setLossDetection(timeout);
     timeline.setFailureDetectionMs(timeout.ms());

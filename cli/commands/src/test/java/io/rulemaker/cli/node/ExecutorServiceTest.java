@@ -6,10 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.node.config.LocalDirectory;
+import io.rulemaker.scheduler.config.LossDetection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -78,6 +84,7 @@ class ExecutorServiceTest {
       init.addAll(List.of("--bootstrap", broker.address(), "--replication", "1"));
     }
     run(first, init);
+    shortenLossDetection(first);
     first.admit(nodes.get("v2"));
     for (String executor : List.of("x1", "x2")) {
       if (brokers) {
@@ -90,13 +97,20 @@ class ExecutorServiceTest {
       String yaml = Files.readString(node.config());
       Files.writeString(node.config(), yaml.replace(first.data() + "", node.data() + ""));
       Path socket = node.config().getParent().resolveSibling("node.sock");
-      // Concurrent tests can starve these services for longer than the default loss detection time.
-      String settings = "socket: " + socket + "\nloss-detection: 4s\n";
-      Files.writeString(node.config(), settings, StandardOpenOption.APPEND);
+      Files.writeString(node.config(), "socket: " + socket + "\n", StandardOpenOption.APPEND);
     }
     for (TestNode node : nodes.values()) {
       node.start();
     }
+  }
+
+  private static void shortenLossDetection(TestNode node) throws Exception {
+    FileConfigurationStore store =
+        new FileConfigurationStore(new LocalDirectory(node.data().resolve("cib")), text -> {});
+    Element cib = store.load().orElseThrow().requireCib().copy();
+    ConfigurationEdit edit = new ConfigurationEdit(cib).property(LossDetection.PROPERTY, "4s");
+    cib.child("configuration").replaceWith(edit.result());
+    store.store(new MemberDocument(0, 0, cib));
   }
 
   private static void run(TestNode node, List<String> words) throws Exception {

@@ -18,7 +18,7 @@ public sealed interface Bus {
 
   String KAFKA = "kafka";
 
-  /** Creates a node's channel without opening it. */
+  /** Creates a node's channel, with the default loss detection time, without opening it. */
   MemberChannel channel(NodeConfig config) throws ConfigException;
 
   /** Returns the minimum configurable failure detection timeout in milliseconds. */
@@ -35,7 +35,7 @@ public sealed interface Bus {
               config.addresses(),
               config.members(),
               config.key(),
-              config.lossDetectionMs());
+              (int) LossDetection.DEFAULT.ms());
       return config.role().isExecutor()
           ? new ExecutorChannel(settings)
           : new JGroupsChannel(settings);
@@ -72,7 +72,7 @@ public sealed interface Bus {
               properties,
               replication,
               config.key(),
-              config.lossDetectionMs(),
+              (int) LossDetection.DEFAULT.ms(),
               config.role().isExecutor()));
     }
 

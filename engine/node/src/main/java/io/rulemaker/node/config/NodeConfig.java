@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * @param socket the socket for local clients
  * @param socketGroup the group that may use the socket besides root; null for root's own group
  * @param http the HTTPS server settings; null if the server is disabled
- * @param lossDetectionMs how long a member may be silent before it is considered lost
  * @param decisionTimeoutMs how long a decision may take before it is aborted
  * @param policies the files and directories of custom policies
  * @param watchdog the device that resets this machine if the service hangs; null if the file names
@@ -48,7 +47,6 @@ public record NodeConfig(
     QuorumCounter.Settings quorum,
     Bus bus,
     HttpsSettings http,
-    int lossDetectionMs,
     long decisionTimeoutMs,
     List<Path> policies,
     Path watchdog,
@@ -79,7 +77,6 @@ public record NodeConfig(
         quorum,
         bus,
         http,
-        lossDetectionMs,
         decisionTimeoutMs,
         policies,
         watchdog,

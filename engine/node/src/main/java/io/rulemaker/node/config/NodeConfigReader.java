@@ -5,6 +5,7 @@ import static io.rulemaker.controller.QuorumOptions.MAX_VOTES;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -17,7 +18,6 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.https.HttpsSettings;
-import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,8 @@ public final class NodeConfigReader {
   private final Path file;
   private final YamlFile yaml;
 
-  /** The file as parsed, before validation. */
+  /** The file as parsed, before validation. Commands also read one that is not migrated yet. */
+  @JsonIgnoreProperties(LossDetectionMigration.KEY)
   record Written(
       String node,
       String role,
@@ -59,7 +60,6 @@ public final class NodeConfigReader {
       WrittenQuorum quorum,
       WrittenBus bus,
       WrittenHttp http,
-      String lossDetection,
       String decisionTimeout,
       List<String> policies,
       String watchdog,
@@ -158,7 +158,6 @@ public final class NodeConfigReader {
       throw yaml.error("/log-level", YamlFile.unknown("log level", level, LOG_LEVELS));
     }
     rejectUnless(written.watchdog() != null, "/watchdog-timeout", "watchdog");
-    String minTimeout = bus.minFailureDetectionMs() + "ms";
     return new NodeConfig(
         node,
         role,
@@ -171,13 +170,6 @@ public final class NodeConfigReader {
         quorum(written.quorum(), members),
         bus,
         http(written.http() == null ? new WrittenHttp(List.of(), null) : written.http()),
-        (int)
-            time(
-                "/loss-detection",
-                written.lossDetection(),
-                LossDetection.DEFAULT.ms(),
-                minTimeout,
-                "10min"),
         time("/decision-timeout", written.decisionTimeout(), DECISION_TIMEOUT_MS, "1s", "1h"),
         written.policies().stream().map(this::path).toList(),
         written.watchdog() == null ? null : path(written.watchdog()),

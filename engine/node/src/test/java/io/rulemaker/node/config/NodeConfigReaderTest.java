@@ -31,7 +31,7 @@ class NodeConfigReaderTest {
         s2: 10.0.0.2:7800
       quorum:
         two_node: true
-      loss-detection: 1500ms
+      decision-timeout: 1500ms
       policies: [policies]
       """;
 
@@ -50,7 +50,7 @@ class NodeConfigReaderTest {
     NodeConfig config = read(GOOD);
     assertEquals("s1", config.node());
     assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
-    assertEquals(1500, config.lossDetectionMs());
+    assertEquals(1500, config.decisionTimeoutMs());
     assertEquals(List.of(directory.resolve("policies")), config.policies());
     assertEquals(directory.resolve("node.key"), config.key());
     assertEquals(NodeConfig.DATA, config.data());
@@ -161,7 +161,6 @@ class NodeConfigReaderTest {
         config.bus());
     assertEquals(Set.of("s1", "s2", "s3"), config.members().keySet());
     assertEquals(config, read(KAFKA.replace("[s1, s2, s3]", "{s1: , s2: '', s3: []}")));
-    assertEquals(7000, config.lossDetectionMs());
   }
 
   @Test
@@ -190,8 +189,7 @@ class NodeConfigReaderTest {
         "replication: 2|replication: many|7|'replication' must be an integer, but is 'many'",
         "security.protocol: SSL|secruity.protocol: SSL|9|is not a Kafka client property",
         "security.protocol: SSL|acks: 0|9|is managed by Rulemaker",
-        "members: [s1, s2, s3]|members: [s2, s3]|1|is not one of the members",
-        "node: s1|node: s1@loss-detection: 500ms|2|must be a duration from 1000ms"
+        "members: [s1, s2, s3]|members: [s2, s3]|1|is not one of the members"
       })
   void reportsInvalidKafkaSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =
@@ -235,8 +233,8 @@ class NodeConfigReaderTest {
         "cluster: demo|cluster: [a]|2|'cluster' must be a single value",
         "  two_node: true|  quorum_votes: {s1: -1}|7|must be from 0",
         "  two_node: true|  quorum_votes: {s1: 0, s2: 0}|7|at least one member",
-        "loss-detection: 1500ms|loss-detection: 10ms|8|must be a duration from",
-        "loss-detection: 1500ms|bus: carrier-pigeon|8|must be jgroups or kafka",
+        "decision-timeout: 1500ms|decision-timeout: 10ms|8|must be a duration from",
+        "decision-timeout: 1500ms|bus: carrier-pigeon|8|must be jgroups or kafka",
         "policies: [policies]|watchdog-timeout: 5s|9|has no effect without 'watchdog'",
         "policies: [policies]|without-leader: 30s|9|has no effect without 'role: executor'",
         "  two_node: true|  last_man_standing_window: 20s|7|without 'last_man_standing: true'",
@@ -244,8 +242,8 @@ class NodeConfigReaderTest {
         "policies: [policies]|http: {listen: nowhere}|9|invalid address",
         "policies: [policies]|http: {listen: 'h:70000'}|9|invalid address",
         "policies: [policies]|http: {port: 1}|9|unknown key 'port'",
-        "loss-detection: 1500ms|log-level: chatty|8|unknown log level",
-        "loss-detection: 1500ms|log-level: @x|8|invalid YAML"
+        "decision-timeout: 1500ms|log-level: chatty|8|unknown log level",
+        "decision-timeout: 1500ms|log-level: @x|8|invalid YAML"
       })
   void reportsInvalidSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =

@@ -8,6 +8,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.common.TemporaryDirectory;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Guests;
 import io.rulemaker.harness.lab.Lab;
@@ -17,7 +18,10 @@ import io.rulemaker.harness.lab.LabIo;
 import io.rulemaker.harness.lab.PhysicalServers;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.store.DocumentFile;
+import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.scheduler.config.LossDetection;
 import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
@@ -38,12 +42,15 @@ public final class RulemakerStack implements ClusterStack {
   public static final int WITNESS_WATCHDOG_SECONDS = 2;
 
   private static final String SETTINGS = "/etc/rulemaker/node.yaml";
+  private static final String FIRST_DOCUMENT = "/var/lib/rulemaker/cib/cib-1-0.xml";
   private static final int PORT = 7800;
   private static final long RESPONSE_TIMEOUT_MS = 15_000;
   private static final long TIMEOUT_PER_RESOURCE_MS = 100;
   private static final int ATTEMPTS = 5;
   private static final long POLL_INTERVAL_MS = 1_000;
   private static final String MARKER_PROPERTY = "lab-mark";
+  private static final String PROPERTY_SET = "cluster_property_set";
+  private static final String OPTIONS = "cib-bootstrap-options";
   private static final String LOG = "/var/log/rulemaker/service.log";
 
   /**
@@ -187,6 +194,9 @@ public final class RulemakerStack implements ClusterStack {
         lab.write(
             host.name(), "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(keys.list()));
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
+        if (!host.executor() && customLossDetection(lab).isPresent()) {
+          lab.write(host.name(), FIRST_DOCUMENT, "600", DocumentFile.write(firstDocument(lab)));
+        }
         if (watchdogs) {
           PhysicalServers.imitate(lab, host.name());
         }
@@ -222,10 +232,6 @@ public final class RulemakerStack implements ClusterStack {
     if (members.size() == 2) {
       text.append("quorum:\n  two_node: true\n");
     }
-    Duration timeout = lab.plan().hasGuests() ? Guests.FAILURE_DETECTION_TIMEOUT : lossDetection;
-    if (timeout != null) {
-      text.append("loss-detection: " + timeout.toMillis() + "ms\n");
-    }
     if (watchdogs) {
       text.append(
           "watchdog: /dev/watchdog\nwatchdog-timeout: "
@@ -233,6 +239,34 @@ public final class RulemakerStack implements ClusterStack {
               + "s\n");
     }
     return text.toString();
+  }
+
+  /** Returns the loss detection time, unless it is the default. */
+  private Optional<LossDetection> customLossDetection(Lab lab) {
+    Duration timeout = lab.plan().hasGuests() ? Guests.FAILURE_DETECTION_TIMEOUT : lossDetection;
+    return Optional.ofNullable(timeout)
+        .map(each -> new LossDetection(each.toMillis()))
+        .filter(each -> !each.equals(LossDetection.DEFAULT));
+  }
+
+  /** Returns the state of a member with an empty disk, but with the loss detection time. */
+  private MemberDocument firstDocument(Lab lab) {
+    Element cib = Member.emptyCib();
+    addLossDetection(lab, cib.child("configuration"));
+    return new MemberDocument(0, 0, cib, /* recovering= */ true);
+  }
+
+  private void addLossDetection(Lab lab, Element configuration) {
+    Optional<LossDetection> timeout = customLossDetection(lab);
+    Element options = configuration.getOrCreateChild("crm_config");
+    if (timeout.isPresent() && options.pair(PROPERTY_SET, LossDetection.PROPERTY) == null) {
+      options
+          .getOrCreateChild(PROPERTY_SET, OPTIONS)
+          .addPair(
+              OPTIONS + "-" + LossDetection.PROPERTY,
+              LossDetection.PROPERTY,
+              timeout.get().toString());
+    }
   }
 
   /** Replaces the fence devices with watchdog fencing. */
@@ -281,6 +315,7 @@ public final class RulemakerStack implements ClusterStack {
     if (watchdogs) {
       useWatchdogFencing(element);
     }
+    addLossDetection(lab, element);
     Command change = new Command.ChangeConfiguration(null, element, "configured", "lab on " + host);
     int resources = element.child("resources").children().size();
     // The leader may change on a busy machine, so retry this idempotent request.

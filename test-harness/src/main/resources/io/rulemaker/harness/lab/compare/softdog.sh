@@ -19,7 +19,7 @@ END
 
 start_rulemaker() {
   prepare
-  sed -i '/^loss-detection:/d' /etc/rulemaker/node.yaml
+  rm -r /var/lib/rulemaker/cib # Start with the default loss detection time.
   lab-service enable
   systemctl start --no-block rulemaker
 }

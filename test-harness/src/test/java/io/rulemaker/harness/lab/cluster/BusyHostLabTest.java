@@ -128,11 +128,14 @@ class BusyHostLabTest {
     String dummy = "/usr/lib/ocf/resource.d/heartbeat/Dummy";
     cluster = LiveCluster.bare("busy", LabPlan.numbered(3), dummy, "mkfs.ext4");
     lab = cluster.lab();
+    for (String host : HOSTS) {
+      lab.script(host, preparation); // A later mount would hide the installed data.
+    }
     RulemakerStack.withWatchdogs().lossDetection(lossDetection).install(lab);
     for (String host : HOSTS) {
       lab.write(host, "/etc/init.d/noisy", "755", NOISY_AGENT);
       lab.faults().recordAgentCalls(host, "ocf:heartbeat:Dummy");
-      lab.script(host, preparation + "\nlab-service start");
+      lab.script(host, "lab-service start");
     }
     cluster.settle();
     cluster.load("node1", CONFIGURATION);
