@@ -1,10 +1,17 @@
 package io.rulemaker.rules.compiler;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.PolicySummary;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The result of compiling one policy. Creating or decoding an artifact runs none of its code.
@@ -40,7 +47,11 @@ public record PolicyArtifact(
 
   /** Encodes this artifact for a cache or for another process of the same build. */
   public byte[] toBytes() {
-    return RecordCodec.encode(this);
+    try {
+      return Json.MAPPER.writeValueAsBytes(this);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("Cannot encode a compiled policy", e);
+    }
   }
 
   /**
@@ -49,6 +60,23 @@ public record PolicyArtifact(
    * @throws IOException if the bytes are truncated or malformed
    */
   public static PolicyArtifact fromBytes(byte[] bytes) throws IOException {
-    return RecordCodec.decode(bytes, PolicyArtifact.class);
+    PolicyArtifact artifact = Json.MAPPER.readValue(bytes, PolicyArtifact.class);
+    if (artifact == null) {
+      throw new IOException("The compiled policy is null");
+    }
+    return artifact;
+  }
+
+  /** The data names no classes: the declared types alone determine what is instantiated. */
+  private static final class Json {
+    static final ObjectMapper MAPPER =
+        JsonMapper.builder()
+            .enable(
+                DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            // A decoded set must have the same order as the original.
+            .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+            .build();
   }
 }

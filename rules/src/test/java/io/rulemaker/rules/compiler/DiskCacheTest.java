@@ -1,14 +1,17 @@
 package io.rulemaker.rules.compiler;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rulemaker.rules.check.PolicySummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,27 @@ class DiskCacheTest {
   void compilesEvenIfCacheDirectoryIsUnusable() throws IOException {
     Files.writeString(parent.resolve("cache"), "");
     compile("a");
+  }
+
+  @Test
+  void decodedArtifactKeepsTheOrderOfSets() throws IOException {
+    List<String> types = List.of("C", "A", "B");
+    PolicySummary summary =
+        new PolicySummary("site", new LinkedHashSet<>(types), List.of(), List.of(), List.of());
+    PolicyArtifact artifact = new PolicyArtifact(List.of(), List.of(), summary, null);
+
+    PolicyArtifact decoded = PolicyArtifact.fromBytes(artifact.toBytes());
+
+    assertEquals(artifact, decoded);
+    assertEquals(types, List.copyOf(decoded.summary().declaredTypes()));
+  }
+
+  @Test
+  void rejectsIncompleteOrExtendedArtifact() {
+    String valid = new String(PolicyArtifact.rejected(1, "problem").toBytes(), UTF_8);
+    for (String text : List.of("null", "{}", valid + "{}", valid.replace(":1", ":null"))) {
+      assertThrows(IOException.class, () -> PolicyArtifact.fromBytes(text.getBytes(UTF_8)), text);
+    }
   }
 
   @Test
