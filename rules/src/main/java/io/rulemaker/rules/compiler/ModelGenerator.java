@@ -2,12 +2,15 @@ package io.rulemaker.rules.compiler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.runtime.SkipMissingNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,17 +109,11 @@ record ModelGenerator(PackageDescr policy) {
   }
 
   private Set<String> withAncestors(List<String> rules) {
-    Set<String> names = new HashSet<>(rules);
-    boolean grew = true;
-    while (grew) {
-      grew =
-          names.addAll(
-              policy.getRules().stream()
-                  .filter(rule -> rule.hasParent() && names.contains(rule.getName()))
-                  .map(RuleDescr::getParentName)
-                  .toList());
-    }
-    return names;
+    Multimap<String, String> parents = HashMultimap.create();
+    policy.getRules().stream()
+        .filter(RuleDescr::hasParent)
+        .forEach(rule -> parents.put(rule.getName(), rule.getParentName()));
+    return Sets.newHashSet(Traverser.<String>forGraph(parents::get).breadthFirst(rules));
   }
 
   private static KnowledgeBuilderConfigurationImpl configuration() {

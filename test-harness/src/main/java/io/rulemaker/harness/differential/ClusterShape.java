@@ -1,18 +1,18 @@
 package io.rulemaker.harness.differential;
 
+import com.google.common.collect.Streams;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Detects the features of a CIB that cause known differences from {@code crm_simulate}. */
@@ -355,24 +355,25 @@ final class ClusterShape {
    * colocation dependent relationships.
    */
   private Set<String> withTransitiveDependents(String id) {
-    Set<String> found = new LinkedHashSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(id));
-    while (!open.isEmpty()) {
-      Element resource = resources.get(open.pop());
-      if (resource == null || !found.add(resource.id())) {
-        continue;
-      }
-      resource.children().forEach(part -> open.add(part.id() == null ? "" : part.id()));
-      if (!resource.parent().is("resources")) {
-        open.add(resource.parent().id());
-      }
-      for (Colocation colocation : colocations) {
-        if (colocation.primaries().contains(resource.id())) {
-          open.addAll(colocation.dependents());
-        }
-      }
+    return Streams.stream(Traverser.forGraph(this::relatives).breadthFirst(id))
+        .filter(resources::containsKey)
+        .collect(Collectors.toSet());
+  }
+
+  private List<String> relatives(String id) {
+    Element resource = resources.get(id);
+    if (resource == null) {
+      return List.of();
     }
-    return found;
+    List<String> relatives = new ArrayList<>();
+    resource.children().forEach(part -> relatives.add(part.get("id", "")));
+    if (!resource.parent().is("resources")) {
+      relatives.add(resource.parent().id());
+    }
+    colocations.stream()
+        .filter(colocation -> colocation.primaries().contains(id))
+        .forEach(colocation -> relatives.addAll(colocation.dependents()));
+    return relatives;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import com.google.common.graph.Traverser;
 import io.rulemaker.analysis.verify.Relation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentEntries;
@@ -12,10 +13,8 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.FailCounts;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lists the commands that might let a resource run. None of them changes fencing, quorum, tickets,
@@ -46,17 +46,20 @@ final class CandidateSteps {
   CandidateSteps(Cluster cluster, Resource resource, List<Node> nodes) {
     this.cluster = cluster;
     this.nodes = nodes;
-    Deque<Resource> open = new ArrayDeque<>(List.of(resource));
-    nodes.stream().map(Node::connection).filter(Objects::nonNull).forEach(open::add);
-    while (!open.isEmpty()) {
-      Resource top = open.remove().rootIncludingBundle();
-      if (related.add(top)) {
-        top.subtree().stream()
-            .flatMap(part -> Relation.of(cluster, part).stream())
-            .filter(relation -> relation.kind() != Relation.Kind.BEFORE)
-            .forEach(relation -> open.add(cluster.resource(relation.resource())));
-      }
-    }
+    List<Resource> tops =
+        Stream.concat(
+                Stream.of(resource), nodes.stream().map(Node::connection).filter(Objects::nonNull))
+            .map(Resource::rootIncludingBundle)
+            .toList();
+    Traverser.forGraph(this::prerequisites).breadthFirst(tops).forEach(related::add);
+  }
+
+  private List<Resource> prerequisites(Resource top) {
+    return top.subtree().stream()
+        .flatMap(part -> Relation.of(cluster, part).stream())
+        .filter(relation -> relation.kind() != Relation.Kind.BEFORE)
+        .map(relation -> cluster.resource(relation.resource()).rootIncludingBundle())
+        .toList();
   }
 
   /** Returns the steps that remove location constraints, the most intrusive first. */

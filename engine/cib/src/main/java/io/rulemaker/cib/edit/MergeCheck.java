@@ -1,10 +1,11 @@
 package io.rulemaker.cib.edit;
 
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationMerge.ConflictException;
 import io.rulemaker.cib.value.Booleans;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,21 +139,9 @@ record MergeCheck(Element base, Element edited, Element current, Element merged)
     return edges;
   }
 
-  /** Removes resources without predecessors until only cycles remain. */
   private static boolean hasCycle(Map<String, Set<String>> edges) {
-    Map<String, Integer> predecessors = new HashMap<>();
-    edges
-        .values()
-        .forEach(targets -> targets.forEach(id -> predecessors.merge(id, 1, Integer::sum)));
-    Deque<String> free = new ArrayDeque<>(edges.keySet());
-    free.removeIf(predecessors::containsKey);
-    while (!free.isEmpty()) {
-      for (String next : edges.getOrDefault(free.remove(), Set.of())) {
-        if (predecessors.merge(next, -1, Integer::sum) == 0) {
-          free.add(next);
-        }
-      }
-    }
-    return predecessors.values().stream().anyMatch(count -> count > 0);
+    MutableGraph<String> graph = GraphBuilder.directed().allowsSelfLoops(true).build();
+    edges.forEach((from, targets) -> targets.forEach(to -> graph.putEdge(from, to)));
+    return Graphs.hasCycle(graph);
   }
 }

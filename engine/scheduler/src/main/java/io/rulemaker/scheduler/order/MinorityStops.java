@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.order;
 
+import com.google.common.graph.Traverser;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Link;
@@ -7,9 +8,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -28,28 +26,28 @@ final class MinorityStops {
     if (cluster.quorate || !cluster.options().isRulemakerCluster()) {
       return;
     }
-    Deque<Action> toVisit = new ArrayDeque<>();
-    cluster.actions.stream()
-        .filter(action -> deactivates(action) && !isOutOfReach(action))
-        .filter(action -> STOPPING.contains(cluster.noQuorumPolicy(action.resource)))
-        .forEach(toVisit::add);
-    Set<Action> seen = new HashSet<>(toVisit);
-    while (!toVisit.isEmpty()) {
-      Action then = toVisit.remove();
+    List<Action> required =
+        cluster.actions.stream()
+            .filter(action -> deactivates(action) && !isOutOfReach(action))
+            .filter(action -> STOPPING.contains(cluster.noQuorumPolicy(action.resource)))
+            .toList();
+    for (Action then : Traverser.forGraph(MinorityStops::reachableInputs).breadthFirst(required)) {
       for (Link link : then.inputs) {
         Action first = link.other;
-        if (!deactivates(first)) {
-          continue;
-        }
-        if (!isOutOfReach(first)) {
-          if (seen.add(first)) {
-            toVisit.add(first);
-          }
-        } else if (first.resource.top() != then.resource.top()) {
+        if (deactivates(first)
+            && isOutOfReach(first)
+            && first.resource.top() != then.resource.top()) {
           link.disable();
         }
       }
     }
+  }
+
+  private static List<Action> reachableInputs(Action then) {
+    return then.inputs.stream()
+        .map(link -> link.other)
+        .filter(first -> deactivates(first) && !isOutOfReach(first))
+        .toList();
   }
 
   private static boolean deactivates(Action action) {

@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.order;
 
+import com.google.common.collect.Lists;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
@@ -59,19 +61,16 @@ final class RestartProbes {
    * Returns the ids of the actions that lead to the start or promotion of a restarting resource.
    */
   private BitSet findActionsLeadingToRestart() {
-    BitSet leading = new BitSet();
+    List<Action> restarts = new ArrayList<>();
     for (Action action : cluster.actions) {
       if (isStoppingOrDemoting(action)) {
-        toVisit.addAll(action.resource.plan.actionsCreatedFor(Tasks.inverse(action.task())));
+        restarts.addAll(action.resource.plan.actionsCreatedFor(Tasks.inverse(action.task())));
       }
     }
-    while (!toVisit.isEmpty()) {
-      Action action = toVisit.pop();
-      if (!leading.get(action.id)) {
-        leading.set(action.id);
-        action.inputs.forEach(link -> toVisit.push(link.other));
-      }
-    }
+    BitSet leading = new BitSet();
+    Traverser.<Action>forGraph(action -> Lists.transform(action.inputs, link -> link.other))
+        .breadthFirst(restarts)
+        .forEach(action -> leading.set(action.id));
     return leading;
   }
 

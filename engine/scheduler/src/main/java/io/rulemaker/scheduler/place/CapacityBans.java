@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.place;
 
+import com.google.common.collect.Sets;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -14,7 +16,6 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,8 +33,9 @@ final class CapacityBans {
    *     its colocated resources; null otherwise
    */
   static Node ban(Cluster cluster, Primitive resource) {
-    Set<Resource> together = new LinkedHashSet<>();
-    collect(resource, resource, together);
+    Set<Resource> together =
+        Sets.newLinkedHashSet(
+            Traverser.forGraph(CapacityBans::boundTo).depthFirstPreOrder(resource));
     Map<String, Integer> need = requiredCapacity(together);
     List<Node> usable = new ArrayList<>();
     boolean anyHasRoom = false;
@@ -56,26 +58,24 @@ final class CapacityBans {
     return anyHasRoom ? null : mostFreeCapacity;
   }
 
-  /** Collects a resource and all resources that must run on the same node. */
-  private static void collect(Resource from, Resource origin, Set<Resource> into) {
-    if (!into.add(from)) {
-      return;
-    }
+  /** Returns the resources that are directly required to run on the same node as a resource. */
+  private static List<Resource> boundTo(Resource from) {
+    List<Resource> bound = new ArrayList<>();
     if (from instanceof Group group) {
-      group.members.forEach(member -> collect(member, origin, into));
+      bound.addAll(group.members);
     }
     for (Colocation colocation : ColocationLists.dependentColocations(from)) {
-      if (binds(colocation) && colocation.primary() != origin) {
-        collect(colocation.primary(), origin, into);
+      if (binds(colocation)) {
+        bound.add(colocation.primary());
       }
     }
     for (Colocation colocation : ColocationLists.primaryColocations(from)) {
       if (binds(colocation)
-          && colocation.dependent() != origin
           && !(from instanceof Clone && !(colocation.dependent() instanceof Clone))) {
-        collect(colocation.dependent(), origin, into);
+        bound.add(colocation.dependent());
       }
     }
+    return bound;
   }
 
   private static boolean binds(Colocation colocation) {

@@ -1,5 +1,8 @@
 package io.rulemaker.scheduler.place;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Multimap;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Clone;
@@ -14,12 +17,9 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.HolderFacts;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Avoids the starts and promotions that the leader's exclusion check would refuse, so that no
@@ -95,26 +95,25 @@ public record HolderBans(Cluster cluster, List<Holder> blockers, boolean nodeUnf
    * deferred. All orderings must have been stored.
    */
   public static void protectPrerequisites(Cluster cluster) {
-    Deque<Resource> pending = new ArrayDeque<>();
-    cluster.primitives().stream()
-        .filter(each -> each.placement.restartDeferred())
-        .forEach(pending::add);
-    if (pending.isEmpty()) {
+    List<Primitive> deferred =
+        cluster.primitives().stream().filter(each -> each.placement.restartDeferred()).toList();
+    if (deferred.isEmpty()) {
       return;
     }
-    Map<Resource, List<Ordering>> byDependent =
-        cluster.orderings.stream()
-            .filter(HolderBans::restartsDependent)
-            .collect(
-                Collectors.groupingBy(Ordering::thenResource, HashMap::new, Collectors.toList()));
-    while (!pending.isEmpty()) {
-      for (Resource each = pending.poll(); each != null; each = each.parent) {
-        for (Ordering ordering : byDependent.getOrDefault(each, List.of())) {
-          freeze(cluster, ordering.firstResource());
-          pending.addAll(ordering.firstResource().primitives());
-        }
-        byDependent.remove(each);
-      }
+    Multimap<Resource, Resource> prerequisites = ArrayListMultimap.create();
+    cluster.orderings.stream()
+        .filter(HolderBans::restartsDependent)
+        .forEach(each -> prerequisites.put(each.thenResource(), each.firstResource()));
+    Traverser<Resource> dependents =
+        Traverser.forGraph(
+            resource ->
+                Stream.concat(
+                        Stream.ofNullable(resource.parent),
+                        prerequisites.get(resource).stream()
+                            .flatMap(first -> first.primitives().stream()))
+                    .toList());
+    for (Resource dependent : dependents.breadthFirst(deferred)) {
+      prerequisites.get(dependent).forEach(first -> freeze(cluster, first));
     }
   }
 
