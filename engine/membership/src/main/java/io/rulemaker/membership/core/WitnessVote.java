@@ -347,7 +347,10 @@ public final class WitnessVote {
 
   /** Returns whether the witness has stored the version of the last {@link #requestStorage}. */
   public boolean hasStoredRequestedVersion(long inTerm) {
-    return last != null && holdsVote(inTerm) && last.minVersion().compareTo(minVersion) >= 0;
+    return last != null
+        && minVersion != null
+        && holdsVote(inTerm)
+        && last.minVersion().compareTo(minVersion) >= 0;
   }
 
   /** Returns whether the witness refused because it has already voted in a higher term. */
