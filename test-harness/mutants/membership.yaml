@@ -158,7 +158,7 @@
   section: membership-changes
   edits:
     - class: io.rulemaker.membership.leader.replication.Replication
-      find: 'Members.of(committed.cib()).isEmpty() && isValid(how)'
+      find: '!committed.metadata().hasStoredMembers() && isValid(how)'
       replace: 'false'
 
 - name: member-number-reused
