@@ -165,7 +165,7 @@ function navigate() {
 
 setLanguage(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
 // After the console has changed the URL itself, the event comes late, and must not discard a newer proposal.
-addEventListener('hashchange', () => path(...parts(location.hash)) !== path(...state.dialog ?? state.route) && navigate());
+addEventListener('hashchange', () => location.hash !== path(...state.dialog ?? state.route) && navigate());
 document.addEventListener('visibilitychange', () => update({}));
 addEventListener('propose', ({detail}) => update({proposal: detail}));
 navigate();
