@@ -138,6 +138,11 @@ public final class CibWriter {
     out.append(value.substring(written));
   }
 
+  /** Returns whether XML can hold a character. Any other is written as a question mark. */
+  public static boolean canWrite(char c) {
+    return c < ' ' ? c == '\t' || c == '\n' || c == '\r' : c < '\uFFFE';
+  }
+
   /** Returns the text that replaces a character that an attribute value cannot contain. */
   private static String replacement(char c) {
     return switch (c) {
@@ -149,7 +154,7 @@ public final class CibWriter {
       case '\n' -> "&#10;";
       case '\r' -> "&#13;";
       // Agent output, such as an exit reason, may contain characters that are invalid in XML.
-      default -> c < ' ' || c >= '\uFFFE' ? "?" : "&#" + (int) c + ";";
+      default -> canWrite(c) ? "&#" + (int) c + ";" : "?";
     };
   }
 }

@@ -190,4 +190,13 @@ class OneValidationTest extends LiveConnectionTest {
     ok("property", "set", "fencing-reaction=panic");
     assertEquals("panic", ok("property", "get", "fence-reaction").strip());
   }
+
+  @Test
+  void characterThatCannotBeStoredIsRejectedEvenWithForce() {
+    String error = refused(78, "resource", "param", "db", "password=hunter\u0001", "--force");
+
+    assertTrue(error.contains("U+0001") && !error.contains("hunter"), error);
+    assertEquals(List.of(), cluster.receivedCommands);
+    ok("resource", "param", "db", "motd=two\tcolumns\nand lines", "--force");
+  }
 }
