@@ -1,5 +1,6 @@
 package io.rulemaker.admin.common;
 
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.analysis.survive.InterpretedAgents;
 import io.rulemaker.cib.Derived;
 import io.rulemaker.cib.Element;
@@ -171,9 +172,9 @@ public record ForecastInputs(
     /** Other exit codes can ban a resource, even without a threshold. */
     private static boolean isCrash(Element operation) {
       int exitCode = Integers.parse(operation.get("rc-code"), 0);
-      return "monitor".equals(operation.get("operation"))
-          && Integers.parse(operation.get("interval"), 0) > 0
-          && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.ERROR);
+      Task task = Task.of(operation.get("operation", ""));
+      boolean recurring = task == Task.MONITOR && Integers.parse(operation.get("interval"), 0) > 0;
+      return (recurring || task == Task.ASYNCMON) && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.ERROR);
     }
   }
 }

@@ -189,6 +189,18 @@ class SurvivalRunnerTest {
   }
 
   @Test
+  void reusesTheAnalysisAfterAFailureThatAToolHasReported() throws CibException {
+    Element start = runWeb("apache", "priority");
+    Runnable reported =
+        () -> {
+          recoverFrom(start, 1).run();
+          start.parent().children().get(1).set("operation", "asyncmon").set("interval", "0");
+        };
+
+    assertFalse(isAnalyzedAgainAfter(reported));
+  }
+
+  @Test
   void analyzesAgainAfterARestartThatCanChangeAForecast() throws CibException {
     Element start = runWeb("Filesystem", "migration-threshold");
     assertTrue(isAnalyzedAgainAfter(restartWithNewParameter(start)));
