@@ -32,3 +32,10 @@
   violation: 'n2 reports Interruption.service=p1, from=, .* but the service was running'
   seeds:
     faults: [395]
+
+- defect: >-
+    A resource that must restart after the start of its prerequisite migrates instead. It still
+    must restart afterwards, but no decision follows until the next event.
+  violation: 'is idle, but its CIB requires .Restart +p2 .* due to earlier c1 start'
+  seeds:
+    faults: [2214639]
