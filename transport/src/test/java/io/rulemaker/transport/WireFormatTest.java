@@ -519,18 +519,22 @@ class WireFormatTest {
   }
 
   @Test
-  void usesDefaultsForFieldsThatOlderMembersOmit() throws WireFormat.WireException {
+  void usesDefaultsForOptionalFields() throws WireFormat.WireException {
     byte[] older = bytes("{\"schema\":1,\"body\":{\"is\":\"TicketChanged\",\"ticket\":\"t\"}}");
     assertEquals(
         new Event.TicketChanged("t", null, null), wire.read(older).orElseThrow().message());
-    byte[] executor =
-        bytes(
-            """
-            {"schema":1,"sender":"x1","number":1,
-             "body":{"is":"RegisterExecutor","term":64,"instance":"x1#1"}}""");
-    assertEquals(
-        new MemberMessage.RegisterExecutor(64, "x1#1", false, 0, List.of(), List.of(), List.of()),
-        wire.read(executor).orElseThrow().message());
+  }
+
+  @Test
+  void missingHoldsDoNotMeanThatNothingRuns() {
+    String envelope = "{\"schema\":2,\"sender\":\"x1\",\"number\":1,\"body\":{%s}}";
+    for (String body :
+        List.of(
+            "'is':'RegisterExecutor','term':64,'instance':'x1#1','reports':[],'busyResources':[]",
+            "'is':'LeaveRequest','term':64,'instance':'x1#1'")) {
+      String reason = message(envelope.formatted(body.replace('\'', '"')));
+      assertTrue(reason.contains("holds"), reason);
+    }
   }
 
   @Test

@@ -157,7 +157,7 @@ public sealed interface MemberMessage extends Message {
       }
       reports = Require.all(reports, "reports");
       pendingActions = Require.all(pendingActions, "pendingActions");
-      fenceCalls = fenceCalls == null ? List.of() : Require.all(fenceCalls, "fenceCalls");
+      fenceCalls = Require.copyOrEmpty(fenceCalls, "fenceCalls"); // Release 0.4.0 omits it.
       holds = Require.all(holds, "holds");
       silencesMs = silencesMs == null ? null : Require.all(silencesMs, "silencesMs");
     }
@@ -245,7 +245,7 @@ public sealed interface MemberMessage extends Message {
       }
       Require.term(term, "term");
       followers = Require.all(followers, "followers");
-      fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
+      fencingTargets = Require.all(fencingTargets, "fencingTargets");
 
       respondedMs = Require.all(respondedMs, "respondedMs");
       Require.present(version, "version");
@@ -587,7 +587,7 @@ public sealed interface MemberMessage extends Message {
    */
   record LeaveRequest(long term, String instance, List<Hold> holds) implements MemberMessage {
     public LeaveRequest {
-      holds = Require.copyOrEmpty(holds, "holds");
+      holds = Require.all(holds, "holds");
       Require.name(instance, "instance");
     }
   }
@@ -628,10 +628,10 @@ public sealed interface MemberMessage extends Message {
     public RegisterExecutor {
       Require.term(term, "term");
       Require.name(instance, "instance");
-      reports = Require.copyOrEmpty(reports, "reports");
-      busyResources = Require.copyOrEmpty(busyResources, "busyResources");
+      reports = Require.all(reports, "reports");
+      busyResources = Require.all(busyResources, "busyResources");
       busyResources.forEach(id -> Require.name(id, "resource"));
-      holds = Require.copyOrEmpty(holds, "holds");
+      holds = Require.all(holds, "holds");
     }
   }
 
@@ -671,7 +671,7 @@ public sealed interface MemberMessage extends Message {
   record LeaderlessStops(StopOrder order, List<String> unprotected) {
     public LeaderlessStops {
       Require.present(order, "order");
-      unprotected = Require.copyOrEmpty(unprotected, "unprotected");
+      unprotected = Require.all(unprotected, "unprotected");
     }
   }
 
@@ -783,8 +783,8 @@ public sealed interface MemberMessage extends Message {
       acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      findings = findings == null ? Findings.NONE : findings;
-      events = Require.copyOrEmpty(events, "events");
+      Require.present(findings, "findings");
+      events = Require.all(events, "events");
     }
 
     public Optional<NodeSnapshot> node(String name) {

@@ -34,8 +34,7 @@ public sealed interface Reply extends Message {
    */
   record Done(String text, List<String> warnings) implements Reply {
     public Done {
-      // Older services do not send this field.
-      warnings = Require.copyOrEmpty(warnings, "warnings");
+      warnings = Require.all(warnings, "warnings");
     }
 
     public Done(String text) {
@@ -105,11 +104,11 @@ public sealed interface Reply extends Message {
       members = Require.all(members, "members");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      links = Require.copyOrEmpty(links, "links"); // Older services do not send these fields.
-      policies = Require.copyOrEmpty(policies, "policies");
-      findings = findings == null ? Findings.NONE : findings;
-      voting = voting == null ? Voting.NONE : voting;
-      nearMisses = Require.copyOrEmpty(nearMisses, "nearMisses");
+      links = Require.all(links, "links");
+      policies = Require.all(policies, "policies");
+      Require.present(findings, "findings");
+      Require.present(voting, "voting");
+      nearMisses = Require.all(nearMisses, "nearMisses");
     }
 
     /** Returns the nodes whose fencing or unfencing has begun and has no result yet. */
@@ -343,7 +342,7 @@ public sealed interface Reply extends Message {
     public StoredVersion {
       Require.present(version, "version");
       Require.present(purpose, "purpose");
-      policies = Require.copyOrEmpty(policies, "policies");
+      policies = Require.all(policies, "policies");
     }
 
     /** Describes the version of a stored CIB. */

@@ -15,7 +15,7 @@ public record Voting(List<String> recovering, @Nullable WitnessVerdict witness) 
   public static final Voting NONE = new Voting(List.of(), null);
 
   public Voting {
-    recovering = Require.copyOrEmpty(recovering, "recovering");
+    recovering = Require.all(recovering, "recovering");
   }
 
   /** Whether the witness would vote for this member if the other member failed. */

@@ -22,7 +22,7 @@ public final class SimulatedPolicies {
   private final Map<String, DecisionOutcome> decisionOutcomes = new HashMap<>();
 
   private final Map<String, String> problems = new HashMap<>();
-  private final Set<String> olderVersionNodes = new HashSet<>();
+  private final Set<String> silentNodes = new HashSet<>();
   private DecisionOutcome builtIn = DecisionOutcome.DECIDES;
   private boolean compilerAvailable = true;
 
@@ -81,14 +81,14 @@ public final class SimulatedPolicies {
     return problems.get(node);
   }
 
-  /** Makes a machine behave like an older version that does not respond to policy checks. */
-  public void simulateOlderVersionOn(String node) {
-    olderVersionNodes.add(node);
+  /** Makes a machine leave policy checks unanswered, as if its compiler hung. */
+  public void ignoreChecksOn(String node) {
+    silentNodes.add(node);
   }
 
   /** Returns whether a machine responds to policy checks. */
   boolean supportsPolicyCheck(String node) {
-    return !olderVersionNodes.contains(node);
+    return !silentNodes.contains(node);
   }
 
   /** Removes a policy file from all machines. */

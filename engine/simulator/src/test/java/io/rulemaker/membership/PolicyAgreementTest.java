@@ -120,15 +120,15 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void rejectsPoliciesWhenOlderMemberDoesNotRespond() {
-    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+  void rejectsPoliciesWhenMemberDoesNotRespond() {
+    cluster.virtual.simulatedPolicies().ignoreChecksOn("c");
     String text = refusal("a", TEXT);
     assertTrue(text.startsWith("nothing was changed: c did not confirm within 40 s"), text);
   }
 
   @Test
   void acceptsOtherChangesWhilePolicyCheckIsPending() {
-    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    cluster.virtual.simulatedPolicies().ignoreChecksOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     Element configuration = asked.state().cib().child("configuration").copy();
@@ -141,7 +141,7 @@ class PolicyAgreementTest {
 
   @Test
   void stopsWaitingForMemberLostDuringPolicyCheck() {
-    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    cluster.virtual.simulatedPolicies().ignoreChecksOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);
@@ -152,7 +152,7 @@ class PolicyAgreementTest {
 
   @Test
   void failsPendingPolicyChangeWhenLeaderIsLost() {
-    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    cluster.virtual.simulatedPolicies().ignoreChecksOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);

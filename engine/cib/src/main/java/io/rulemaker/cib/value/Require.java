@@ -117,7 +117,7 @@ public final class Require {
     return List.copyOf(values);
   }
 
-  /** Like {@link #all(List, String)}, but accepts null, because older versions omit the field. */
+  /** Like {@link #all(List, String)}, but for an optional field, or one that stored data lacks. */
   public static <T> List<T> copyOrEmpty(List<T> values, String field) {
     return values == null ? List.of() : all(values, field);
   }

@@ -92,8 +92,7 @@ public final class PolicyAgreement {
         complete(check, null);
       } else if (elapsedMs >= TIMEOUT_MS) {
         String problem =
-            "%s did not confirm within %d s that it supports these policies; if it runs an older"
-                + " version, upgrade it first";
+            "%s did not confirm within %d s that it supports these policies; check its log";
         complete(check, problem.formatted(String.join(", ", check.awaited()), TIMEOUT_MS / 1000));
       } else if (elapsedMs >= self.leaseMs()) {
         out.sendAll(check.awaited(), check.message());
