@@ -1,10 +1,10 @@
 package io.rulemaker.admin.change;
 
-import io.rulemaker.cib.Derived;
-import io.rulemaker.cib.CibWriter;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Derived;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
 import java.util.ArrayList;
@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Rejects configurations of which only a part could be stored or take effect. It applies to every change, including forced ones and those of the low-level tools.
+ * Rejects configurations of which only a part could be stored or take effect. It applies to every
+ * change, including forced ones and those of the low-level tools.
  */
 public final class IntegrityCheck {
   private static final Derived<List<String>> UNSTORABLE =
@@ -21,8 +22,9 @@ public final class IntegrityCheck {
   private IntegrityCheck() {}
 
   /**
-   * Throws an {@code AdminException} if a change introduces a character that XML cannot hold or a duplicate ID, or gives the two names
-   * of an option different values. Existing ambiguities do not block a change.
+   * Throws an {@code AdminException} if a change introduces a character that XML cannot hold or a
+   * duplicate ID, or gives the two names of an option different values. Existing ambiguities do not
+   * block a change.
    *
    * @param cib supplies the current CIB; called only if the new configuration is ambiguous
    */

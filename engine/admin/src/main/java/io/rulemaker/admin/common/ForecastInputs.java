@@ -1,6 +1,5 @@
 package io.rulemaker.admin.common;
 
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.analysis.survive.InterpretedAgents;
 import io.rulemaker.cib.Derived;
 import io.rulemaker.cib.Element;
@@ -8,6 +7,7 @@ import io.rulemaker.cib.edit.ChangedResources;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ReadAttributes;
@@ -174,7 +174,8 @@ public record ForecastInputs(
       int exitCode = Integers.parse(operation.get("rc-code"), 0);
       Task task = Task.of(operation.get("operation", ""));
       boolean recurring = task == Task.MONITOR && Integers.parse(operation.get("interval"), 0) > 0;
-      return (recurring || task == Task.ASYNCMON) && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.ERROR);
+      return (recurring || task == Task.ASYNCMON)
+          && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.ERROR);
     }
   }
 }
