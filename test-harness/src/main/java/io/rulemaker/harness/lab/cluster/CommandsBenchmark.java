@@ -22,9 +22,6 @@ public final class CommandsBenchmark {
   /** The number of resources in which the layout of a cluster repeats. */
   public static final int UNIT = 10;
 
-  /** With many more new resources, Pacemaker's CIB manager falls behind and is restarted. */
-  private static final int LOAD_STEP = 100;
-
   private static final Duration LIMIT = Duration.ofHours(1);
   private static final long POLL_MS = 2_000;
   private static final int CIB_BYTES_PER_RESOURCE = 4_096;
@@ -84,11 +81,8 @@ public final class CommandsBenchmark {
     int loaded = 0;
     for (int size : plan.sizes()) {
       for (Map.Entry<String, ClusterStack> each : stacks.entrySet()) {
-        for (int from = loaded; from < size; from += LOAD_STEP) {
-          int to = Math.min(size, from + LOAD_STEP);
-          each.getValue().load(lab, host, resources(each.getKey(), from, to, host));
-          awaitIdle(each.getValue(), host);
-        }
+        each.getValue().load(lab, host, resources(each.getKey(), loaded, size, host));
+        awaitIdle(each.getValue(), host);
       }
       loaded = size;
       List<String> command =
