@@ -95,6 +95,7 @@ public final class DeviceTargets {
               List<String> names =
                   Stream.concat(columns(list.output()), names(list.output()).stream()).toList();
               long untilMs = clock.nowMs() + CACHE_TTL_MS;
+              listed.values().removeIf(cached -> cached.untilMs() <= clock.nowMs());
               listed.put(device.id(), new CachedTargetList(device, names, untilMs));
               return checkListed(names, device, node);
             });

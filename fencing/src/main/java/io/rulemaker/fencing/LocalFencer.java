@@ -5,9 +5,9 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.TaskTimer;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
@@ -19,8 +19,10 @@ public final class LocalFencer {
   private final TaskTimer timers;
   private final Consumer<FencingFinished> results;
 
-  /** For each fencing target, a future that completes when the node rejoins. */
-  private final Map<String, CompletableFuture<Void>> rejoins = new ConcurrentHashMap<>();
+  /** A running fencing, with a future that completes when its target rejoins. */
+  private record Running(String target, CompletableFuture<Void> rejoined) {}
+
+  private final List<Running> running = new CopyOnWriteArrayList<>();
 
   private long highestTerm;
 
@@ -50,9 +52,10 @@ public final class LocalFencer {
     }
     highestTerm = action.term();
     if (proposed == null) {
-      CompletableFuture<Void> rejoined =
-          rejoins.computeIfAbsent(action.request().target(), node -> new CompletableFuture<>());
-      timers.after(0, () -> devices.fence(action.request(), rejoined, report));
+      Running fencing = new Running(action.request().target(), new CompletableFuture<>());
+      running.add(fencing);
+      Consumer<FencingResult> finish = report.andThen(result -> running.remove(fencing));
+      timers.after(0, () -> devices.fence(action.request(), fencing.rejoined(), finish));
     } else {
       timers.after(0, () -> devices.fenceWith(proposed, action.request(), report));
     }
@@ -70,9 +73,10 @@ public final class LocalFencer {
 
   /** Fails any fencing of a node that is waiting for that node's watchdog or fence device. */
   public void cancelWait(String node) {
-    CompletableFuture<Void> rejoined = rejoins.remove(node);
-    if (rejoined != null) {
-      timers.after(0, () -> rejoined.complete(null));
+    for (Running fencing : running) {
+      if (fencing.target().equals(node) && running.remove(fencing)) {
+        timers.after(0, () -> fencing.rejoined().complete(null));
+      }
     }
   }
 }

@@ -8,6 +8,7 @@ import io.rulemaker.rules.control.Partition;
 import io.rulemaker.rules.control.VotesNeeded;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -111,6 +112,11 @@ public final class QuorumCounter {
     Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
     names.addAll(voters.memberNames());
     return names;
+  }
+
+  /** Returns the sets from which the owner deletes the members that were removed long ago. */
+  public List<Set<String>> memberTables() {
+    return List.of(recovering, sawAll);
   }
 
   public Voters voters() {

@@ -2,20 +2,35 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
 import io.rulemaker.fixtures.RetainedSize;
 import io.rulemaker.membership.core.DuplicateFilter;
+import io.rulemaker.membership.core.NodeTables;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the members forget what is removed from the cluster, without a restart. */
 class RemovalLeftoversTest {
   private static final String GONE = "gone";
+
+  /**
+   * The fencing history is bounded, and the others hold one value, which their next use replaces.
+   */
+  private static final Set<String> BOUNDED =
+      Set.of(
+          "StatusReplica.fencings",
+          "DeviceTargets.listed",
+          "FenceDevice.nodeIds",
+          "OperationTimeouts.configuration",
+          "RecordingPatches.previous");
 
   private final ScriptedCluster cluster = ScriptedCluster.three(true);
 
@@ -33,6 +48,7 @@ class RemovalLeftoversTest {
 
   /** Returns the fields that still refer to the removed name, after two more decisions. */
   private Set<String> leftovers() {
+    cluster.run(NodeTables.RETENTION_MS + 2 * NodeTables.SWEEP_INTERVAL_MS);
     for (String property : List.of("batch-limit", "migration-limit")) {
       cluster.run(30_000);
       change(
@@ -72,20 +88,51 @@ class RemovalLeftoversTest {
     assertEquals(Set.of(), leftovers());
   }
 
-  @Test
-  void keepsNoConfigurationOrAttributesOfARemovedMember() {
-    done(new Command.AddMembers(List.of(new Command.MemberAddress(GONE, List.of()))));
-    cluster.add(cluster.virtual.addMachine(GONE)).start();
+  private static Set<String> unbounded(Set<String> holders) {
+    return holders.stream().filter(it -> !BOUNDED.contains(it)).collect(Collectors.toSet());
+  }
+
+  private void deleteNode() {
+    change(all -> all.child("nodes").removeChildren(node -> GONE.equals(node.get("uname"))));
+  }
+
+  private void join(ScriptedCluster.Machine machine, boolean fenced) {
+    machine.start();
     cluster.run(10_000);
     cluster.settle();
+    if (fenced) {
+      machine.powerOff();
+      cluster.until(() -> !cluster.fenced.isEmpty());
+      machine.powerOff();
+      cluster.settle();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void forgetsARemovedExecutor(boolean fenced) {
+    join(cluster.addExecutor(GONE), fenced);
+    if (!fenced) {
+      cluster.machine(GONE).answer(new Command.SubmitEvent(new Event.ShutdownRequested(GONE)));
+      cluster.until(() -> cluster.machine(GONE).left != null);
+      cluster.settle();
+    }
+
+    deleteNode();
+
+    assertEquals(Set.of(), unbounded(leftovers()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void forgetsARemovedMember(boolean fenced) {
+    done(new Command.AddMembers(List.of(new Command.MemberAddress(GONE, List.of()))));
+    join(cluster.add(cluster.virtual.addMachine(GONE)), fenced);
 
     done(new Command.RemoveMember(GONE));
     cluster.run(10_000);
-    change(all -> all.child("nodes").removeChildren(node -> GONE.equals(node.get("uname"))));
+    deleteNode();
 
-    Set<String> holders = leftovers();
-    for (String large : List.of("SnapshotSender.", "AlertSource.", "StatusReplica.nodes")) {
-      assertTrue(holders.stream().noneMatch(it -> it.startsWith(large)), holders::toString);
-    }
+    assertEquals(Set.of(), unbounded(leftovers()));
   }
 }

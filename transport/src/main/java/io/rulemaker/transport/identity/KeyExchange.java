@@ -166,6 +166,7 @@ public final class KeyExchange implements AutoCloseable {
       if (body.isPresent() && identity.isMember(sender)) {
         identity.learn(KeyList.parse(new String(body.get(), StandardCharsets.UTF_8)));
         received.put(sender, announcement.clone());
+        received.keySet().removeIf(member -> !identity.isMember(member));
         wakeUps.release();
       }
     } catch (UnsupportedFormatException e) {

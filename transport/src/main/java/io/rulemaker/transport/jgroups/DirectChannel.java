@@ -152,7 +152,7 @@ abstract class DirectChannel implements MemberChannel, ExecutorSession.Owner {
   /** Reports the state of the links to all members, connected or not, if any link has changed. */
   synchronized void reportLinks() {
     Set<String> seen = Set.copyOf(reported.members());
-    awaitedSinceMs.keySet().removeAll(seen);
+    awaitedSinceMs.keySet().removeIf(peer -> seen.contains(peer) || !peers.containsKey(peer));
     sockets.forgetRejections(seen);
     List<PeerLink> now = new ArrayList<>(detector.links());
     now.removeIf(link -> !seen.contains(link.node()));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -91,6 +92,11 @@ final class EncryptedRecordCodec {
    */
   void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);
+  }
+
+  /** Keeps the sequence numbers of removed nodes, because their keys can be enrolled again. */
+  void forget(Predicate<String> removed) {
+    heartbeats.keySet().removeIf(removed);
   }
 
   /** Returns a node's partition, which it may share with other nodes. */

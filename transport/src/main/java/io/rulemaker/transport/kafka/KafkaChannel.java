@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
@@ -54,6 +55,7 @@ public final class KafkaChannel implements MemberChannel {
   private NodeIdentity identity;
   private KeyExchange keys;
   private KeyRejections rejections;
+  private long forgottenNs = System.nanoTime();
 
   /** The key announcement that this channel's thread must write next; null if there is none. */
   private final AtomicReference<byte[]> announcement = new AtomicReference<>();
@@ -148,6 +150,7 @@ public final class KafkaChannel implements MemberChannel {
         Optional.ofNullable(announcement.getAndSet(null)).ifPresent(clients.presence()::announce);
         clients.presence().heartbeatIfDue(now);
         checkView(now);
+        forgetRemovedNodes(now);
         if (clients.presence().isRejected()) {
           disconnectIfRejected();
         } else if (views.view().cutOff() && silence.ms() > MAX_SILENCE_MS) {
@@ -277,6 +280,16 @@ public final class KafkaChannel implements MemberChannel {
 
   private void outranked(String reason) {
     arrivalListener.accept(new Arrival.Outranked(reason));
+  }
+
+  private void forgetRemovedNodes(long now) {
+    if (now - forgottenNs > TimeUnit.MINUTES.toNanos(1)) {
+      forgottenNs = now;
+      Predicate<String> revoked =
+          node -> identity.list().find(node).filter(key -> !key.isValid()).isPresent();
+      views.forget(revoked);
+      records.forget(revoked);
+    }
   }
 
   private void checkView(long now) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
@@ -66,6 +67,12 @@ final class KafkaViewTracker {
   void setLossDetectionMs(int ms) {
     memberPresence.setLossDetectionMs(ms);
     executors.setLossDetectionMs(ms);
+  }
+
+  void forget(Predicate<String> removed) {
+    memberPresence.forget(removed);
+    executors.forget(removed);
+    reportedDuplicates.keySet().removeIf(removed);
   }
 
   void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {

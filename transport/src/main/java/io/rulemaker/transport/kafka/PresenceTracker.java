@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Determines which nodes are present from their heartbeats. Time is measured by a {@link
@@ -225,6 +226,13 @@ public final class PresenceTracker {
           node, (name, last) -> new Seen(last.instance(), last.rank(), clock.elapsedMs()));
     }
     undated.clear();
+  }
+
+  /** Forgets the removed nodes that are no longer present. */
+  void forget(Predicate<String> removed) {
+    seen.entrySet().removeIf(node -> removed.test(node.getKey()) && !isPresent(node.getValue()));
+    writtenMs.keySet().retainAll(seen.keySet());
+    lateSinceMs.keySet().retainAll(seen.keySet());
   }
 
   /** Returns whether any node has been seen that has not left gracefully. */

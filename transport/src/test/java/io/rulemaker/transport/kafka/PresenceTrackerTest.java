@@ -56,6 +56,20 @@ class PresenceTrackerTest {
   }
 
   @Test
+  void forgetsRemovedNodeOnlyAfterItHasTimedOut() {
+    read(join("a"), 1, 100);
+    read(join("c"), 3, 100);
+    presenceTracker.forget("a"::equals);
+    assertEquals(List.of("a", "c"), presenceTracker.members());
+
+    heartbeats("b", 2, 100, 4_600);
+    presenceTracker.forget("a"::equals);
+
+    assertEquals(-1, presenceTracker.rank("a"));
+    assertEquals(3, presenceTracker.rank("c"));
+  }
+
+  @Test
   void listsMembersInJoinOrder() {
     // b joined before this member started reading.
     read(heartbeat("b", 12), 40, 0);

@@ -24,6 +24,8 @@ public final class Contacts {
   Contacts(LocalNode self, MemberView view) {
     this.self = self;
     this.view = view;
+    self.tables().add(heardMs.keySet());
+    self.tables().add(off);
   }
 
   /** Records the role of this member. Call at the beginning and at the end of every step. */
@@ -34,6 +36,7 @@ public final class Contacts {
   public void recordMessage(String sender) {
     heardMs.put(sender, self.nowMs());
     off.remove(sender);
+    self.tables().recordMessage(sender);
   }
 
   /** Records whether another member's heartbeat names this one as a fencing target. */

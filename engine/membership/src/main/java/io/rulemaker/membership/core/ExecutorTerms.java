@@ -18,7 +18,8 @@ public final class ExecutorTerms {
   private final Set<String> believed = new HashSet<>();
   private boolean peerWasLost;
 
-  ExecutorTerms(StatusReplica replica) {
+  ExecutorTerms(StatusReplica replica, NodeTables tables) {
+    tables.add(believed);
     this.replica = replica;
   }
 

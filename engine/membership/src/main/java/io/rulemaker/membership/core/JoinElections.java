@@ -13,6 +13,10 @@ public final class JoinElections {
 
   private final Map<String, Request> requests = new HashMap<>();
 
+  JoinElections(NodeTables tables) {
+    tables.add(requests.keySet());
+  }
+
   /** Records that a vote needs an election. Returns false if one was held for the same status. */
   public boolean request(String node, VoteResponse vote) {
     Request last = requests.get(node);

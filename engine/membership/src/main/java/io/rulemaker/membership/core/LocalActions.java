@@ -113,6 +113,10 @@ public final class LocalActions {
     return call.targetInstance();
   }
 
+  Set<String> fencedTargets() {
+    return completed.keySet();
+  }
+
   /** Returns the term in which this node was asked for the last fencing, if that had the result. */
   public Optional<Long> termOf(Event.FencingFinished result) {
     return Optional.ofNullable(completed.get(result.request().target()))

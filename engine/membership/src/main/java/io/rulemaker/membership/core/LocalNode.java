@@ -13,6 +13,7 @@ public final class LocalNode {
 
   private final MemberSettings settings;
   private final Lease lease;
+  private final NodeTables tables = new NodeTables();
   private long nowMs;
   private long wallOffsetMs;
   private boolean leaving;
@@ -62,6 +63,10 @@ public final class LocalNode {
   /** Returns the wall-clock time of this step, in ms since the Unix epoch. It may jump. */
   public long wallMs() {
     return nowMs + wallOffsetMs;
+  }
+
+  public NodeTables tables() {
+    return tables;
   }
 
   public Lease lease() {

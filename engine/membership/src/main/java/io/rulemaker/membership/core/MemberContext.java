@@ -1,9 +1,12 @@
 package io.rulemaker.membership.core;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.rules.PolicySet;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * The components that a member has in every state. This is a parameter object for constructors: a
@@ -46,7 +49,10 @@ public record MemberContext(
     quorum.adopt(document);
     WitnessVote witness = new WitnessVote(self, out, disk, view, quorum);
     StatusReplica replica = new StatusReplica();
+    self.tables().add(replica.acknowledgedNodes());
     Watchdogs watchdog = new Watchdogs(self, disk, quorum, witness);
+    LocalActions actions = new LocalActions(out, view, replica, new ActivationRule(self, watchdog));
+    self.tables().add(actions.fencedTargets());
     return new MemberContext(
         self,
         out,
@@ -54,7 +60,7 @@ public record MemberContext(
         view,
         new Contacts(self, view),
         new ReconnectGrace(self),
-        new JoinElections(),
+        new JoinElections(self.tables()),
         quorum,
         witness,
         watchdog,
@@ -62,12 +68,28 @@ public record MemberContext(
         new Handover(),
         replica,
         new Reports(self.name(), self.instance()),
-        new LocalActions(out, view, replica, new ActivationRule(self, watchdog)),
+        actions,
         new LocalPolicies(out),
         new AlertSource(self, out, view, replica),
         new ClientRequests(out, self.instance()),
         new DuplicateFilter(),
-        new ExecutorTerms(replica),
+        new ExecutorTerms(replica, self.tables()),
         rules);
+  }
+
+  /** Returns the nodes that are connected, or that the configuration, status or metadata names. */
+  public Set<String> existingNodes() {
+    Element cib = disk.latest().requireCib();
+    Set<String> nodes = new HashSet<>(replica.nodeNames());
+    nodes.add(self.name());
+    nodes.addAll(view.members());
+    nodes.addAll(view.executors());
+    nodes.addAll(quorum.members().all().keySet());
+    nodes.addAll(quorum.voters().members());
+    nodes.addAll(quorum.metadataOf(cib).nodes().all().keySet());
+    for (Element node : cib.child("configuration").childrenOf("nodes", "node")) {
+      nodes.add(node.get("uname", ""));
+    }
+    return nodes;
   }
 }

@@ -30,8 +30,8 @@ public final class MemberView {
   private final KnownMembers known;
   private final Map<String, String> instances = new HashMap<>();
 
-  /** The fenced incarnations in all node records that this member has seen, each with its node. */
-  private final Set<List<String>> fenced = new HashSet<>();
+  /** The fenced incarnations in all node records that this member has seen, by node. */
+  private final Map<String, Set<String>> fenced = new HashMap<>();
 
   private List<String> connected = List.of();
   private List<String> members = List.of();
@@ -46,6 +46,8 @@ public final class MemberView {
     this.disk = disk;
     this.known = new KnownMembers(self.settings().members());
     this.highestTerm = disk.promised();
+    self.tables().add(instances.keySet());
+    self.tables().add(fenced.keySet());
   }
 
   public void update(List<String> names) {
@@ -113,13 +115,16 @@ public final class MemberView {
   /** Remembers a fenced incarnation. No later record can undo that, so it need not be committed. */
   public void learnFencing(String node, NodeRecord known) {
     if (known.fenced()) {
-      fenced.add(List.of(node, Incarnation.of(requireNonNull(known.instance()))));
+      fenced
+          .computeIfAbsent(node, any -> new HashSet<>())
+          .add(Incarnation.of(requireNonNull(known.instance())));
     }
   }
 
   /** Returns whether a service instance must exit, because a device has fenced its incarnation. */
   public boolean isFenced(String node, String instance) {
-    return !fenced.isEmpty() && fenced.contains(List.of(node, Incarnation.of(instance)));
+    Set<String> incarnations = fenced.get(node);
+    return incarnations != null && incarnations.contains(Incarnation.of(instance));
   }
 
   /** Returns whether this member's own instance must exit. */

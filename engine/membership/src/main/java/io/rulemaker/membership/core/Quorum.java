@@ -36,6 +36,8 @@ public final class Quorum {
     this.self = self;
     this.view = view;
     this.counter = new QuorumCounter(rules, self.settings().quorum());
+    self.tables().add(votes.keySet());
+    counter.memberTables().forEach(self.tables()::add);
   }
 
   /** Adopts the members, voters and fenced instances of a stored CIB. */

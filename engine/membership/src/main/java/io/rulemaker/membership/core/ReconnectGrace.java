@@ -40,6 +40,7 @@ public final class ReconnectGrace {
 
   ReconnectGrace(LocalNode self) {
     this.self = self;
+    List.of(seen, deadlinesMs.keySet(), voteDeadlinesMs.keySet()).forEach(self.tables()::add);
   }
 
   /** Records the present nodes. The end of an outage restarts every grace period. */

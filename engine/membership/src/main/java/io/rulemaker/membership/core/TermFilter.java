@@ -32,6 +32,11 @@ public final class TermFilter {
     this.out = out;
   }
 
+  /** Returns the senders that are not logged again until they are removed from this set. */
+  public Set<String> reportedSenders() {
+    return reported;
+  }
+
   /** Returns the highest term to accept from a member or witness, given the highest known term. */
   public static long voterLimit(long known) {
     return known + MAX_VOTER_LEAD;

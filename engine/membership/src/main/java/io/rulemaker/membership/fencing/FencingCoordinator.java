@@ -43,8 +43,8 @@ public final class FencingCoordinator {
   private final LocalActions localActions;
   private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
-  private final Quarantine quarantine = new Quarantine();
-  private final UnansweredCalls unanswered = new UnansweredCalls();
+  private final Quarantine quarantine;
+  private final UnansweredCalls unanswered;
   private final InheritedCalls inherited;
   private final RebootedTargets rebooted;
 
@@ -60,7 +60,10 @@ public final class FencingCoordinator {
     this.counter = member.quorum().counter();
     this.localActions = member.localActions();
     this.history = new FencingHistory(self, disk, before);
+    this.quarantine = new Quarantine(self.tables());
+    this.unanswered = new UnansweredCalls(self.tables());
     this.inherited = new InheritedCalls(disk);
+    self.tables().addForTerm(lastFailed.keySet());
     inherited.replace(self.name(), localActions.fenceCalls());
     this.rebooted =
         new RebootedTargets(member, running, unanswered, inherited, this::isQuarantined);

@@ -1,5 +1,6 @@
 package io.rulemaker.membership.fencing;
 
+import io.rulemaker.membership.core.NodeTables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,10 @@ final class Quarantine {
 
   /** When each node last cancelled a wait for its watchdog by restarting its service. */
   private final Map<String, Long> restartedMs = new HashMap<>();
+
+  Quarantine(NodeTables tables) {
+    tables.addForTerm(restartedMs.keySet());
+  }
 
   void recordRestart(String node, long nowMs) {
     restartedMs.put(node, nowMs);

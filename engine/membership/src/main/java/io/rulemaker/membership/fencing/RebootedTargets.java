@@ -43,6 +43,7 @@ public final class RebootedTargets {
     this.unanswered = unanswered;
     this.inherited = inherited;
     this.quarantined = quarantined;
+    self.tables().addForTerm(fenced);
   }
 
   /**

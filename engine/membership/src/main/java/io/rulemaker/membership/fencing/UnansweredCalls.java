@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.membership.core.NodeTables;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,10 @@ final class UnansweredCalls {
 
   /** The number of unfencings in a row that had no answer, by node. */
   private final Map<String, Integer> unfencings = new HashMap<>();
+
+  UnansweredCalls(NodeTables tables) {
+    tables.addForTerm(unfencings.keySet());
+  }
 
   /** Records that the current fencer of a fencing has abandoned a call. */
   void add(PendingFencing fencing, long nowMs) {

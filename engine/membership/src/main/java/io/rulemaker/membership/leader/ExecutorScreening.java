@@ -43,6 +43,7 @@ final class ExecutorScreening {
     this.partition = partition;
     this.admission = admission;
     this.dampening = dampening;
+    leader.member().self().tables().addForTerm(distrusted);
   }
 
   /** Returns whether a message must be ignored because an executor has made it too large. */

@@ -318,6 +318,7 @@ public record Leadership(
     context.control().cancelTimers();
     fencings().end();
     term().end();
+    member().self().tables().endTerm();
     commands.dampening().end();
     member().out().cancel(Timers.HEARTBEAT);
     member().witness().relinquish(term().number());

@@ -51,6 +51,8 @@ public final class MemberAdmission {
     this.joining = joining;
     this.partition = partition;
     this.admission = admission;
+    leader.member().self().tables().addForTerm(admissions.keySet());
+    leader.member().self().tables().addForTerm(statusRequests.keySet());
     term.followers().others().forEach(node -> admissions.put(node, out.nextRequestId()));
   }
 

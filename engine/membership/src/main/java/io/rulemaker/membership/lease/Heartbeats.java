@@ -68,6 +68,7 @@ public final class Heartbeats {
     this.followers = followers;
     this.committed = committed;
     this.fencings = fencings;
+    self.tables().addForTerm(voteRequestedAtMs.keySet());
     this.lastSentMs = self.nowMs();
   }
 

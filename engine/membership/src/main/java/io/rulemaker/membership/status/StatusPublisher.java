@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,11 @@ public final class StatusPublisher {
       acknowledgements.put(report.node(), report);
       unpublishedAcknowledgements.put(report.node(), report);
     }
+  }
+
+  /** Returns the nodes that have an acknowledgement. Removing one deletes it. */
+  public Set<String> acknowledgedNodes() {
+    return acknowledgements.keySet();
   }
 
   /** Returns whether the status describes an instance, and includes its reports up to a number. */

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,11 @@ public final class StatusReplica {
 
   public List<ReportAck> acknowledgements() {
     return List.copyOf(acknowledgements.values());
+  }
+
+  /** Returns the nodes that have an acknowledgement. Removing one deletes it. */
+  public Set<String> acknowledgedNodes() {
+    return acknowledgements.keySet();
   }
 
   EventReplica events() {

@@ -80,6 +80,7 @@ public final class Member implements Participant {
     self = member.self();
     out = member.out();
     terms = new TermFilter(out);
+    self.tables().add(terms.reportedSenders());
     member.localActions().rule().readStandingFrom(this::standing);
     Candidacy candidacy = new Candidacy(member);
     stepDown = new StepDown(member, state, candidacy.timer());
@@ -244,6 +245,7 @@ public final class Member implements Participant {
       role.finishStep();
       silence.arm();
       member.alerts().detectChanges();
+      self.tables().sweep(nowMs, member::existingNodes);
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       handleFailedStep(input, e);
     }

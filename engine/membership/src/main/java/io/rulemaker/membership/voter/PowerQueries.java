@@ -2,6 +2,7 @@ package io.rulemaker.membership.voter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.rulemaker.membership.core.NodeTables;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -21,6 +22,10 @@ final class PowerQueries {
 
   private final Map<String, Query> last = new HashMap<>();
   private final Set<String> pending = new HashSet<>();
+
+  PowerQueries(NodeTables tables) {
+    tables.add(last.keySet());
+  }
 
   /** Records a query, and returns true, if one is allowed for a silence that began at a time. */
   boolean tryBegin(String node, long heardMs, long nowMs, long lossDetectionMs) {

@@ -47,6 +47,7 @@ final class Recovery {
     this.quorum = member.quorum();
     this.witness = member.witness();
     this.campaigner = campaigner;
+    self.tables().add(announcements.keySet());
   }
 
   /** Announces that this member is recovering, immediately and once per lease period. */

@@ -35,7 +35,7 @@ final class SilentNodes {
   private final Contacts contacts;
   private final QuorumState state;
   private final Consumer<ClusterView> views;
-  private final PowerQueries queries = new PowerQueries();
+  private final PowerQueries queries;
 
   /** The nodes in the view of the bus that were reported to be off, and when; in ms. */
   private final Map<String, Long> off = new HashMap<>();
@@ -57,6 +57,7 @@ final class SilentNodes {
     this.contacts = member.contacts();
     this.state = state;
     this.views = views;
+    this.queries = new PowerQueries(self.tables());
   }
 
   void handleView(ClusterView next) {

@@ -64,6 +64,7 @@ final class VoteRequestHandler {
     this.localReports = member.localReports();
     this.localActions = member.localActions();
     this.state = state;
+    self.tables().add(heartbeats.keySet());
   }
 
   void recordHeartbeat(String leader, Heartbeat heartbeat) {

@@ -98,6 +98,7 @@ public final class ConcurrencyLimits {
   private static void add(Map<String, Integer> counts, String node, int by) {
     if (node != null) {
       counts.merge(node, by, Integer::sum);
+      counts.remove(node, 0);
     }
   }
 }

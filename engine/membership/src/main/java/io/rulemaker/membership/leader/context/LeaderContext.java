@@ -56,6 +56,7 @@ public record LeaderContext(
     Term term = new Term(member, won.term(), followers, committed, fencings);
 
     StatusPublisher publisher = new StatusPublisher(member.replica(), won.term());
+    self.tables().addForTerm(publisher.acknowledgedNodes());
     BiConsumer<String, BooleanSupplier> notes =
         (text, lasts) -> {
           publisher.notes().add(text, self.wallMs(), lasts);

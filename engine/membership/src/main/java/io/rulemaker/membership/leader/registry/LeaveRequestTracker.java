@@ -52,6 +52,7 @@ public final class LeaveRequestTracker {
     this.term = term;
     this.committed = committed;
     this.control = control;
+    self.tables().addForTerm(permitted);
   }
 
   public void permit(Effect.LetLeave permission) {

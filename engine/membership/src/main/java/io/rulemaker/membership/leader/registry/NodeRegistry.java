@@ -73,6 +73,7 @@ public final class NodeRegistry {
 
     this.leaveRequests = new LeaveRequestTracker(member, term, committed, control);
     this.guard = new ExclusionGuard();
+    self.tables().addForTerm(fenced);
     this.records = new TreeMap<>(committed.nodes().all());
     inherit(start, member.witness().confirmsStopAfter(committed.document()));
     this.awaited = new AwaitedExecutors(member, term, control, guard, start);

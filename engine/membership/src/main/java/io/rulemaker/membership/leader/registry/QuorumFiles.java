@@ -42,6 +42,8 @@ public final class QuorumFiles {
     this.quorum = member.quorum();
     this.term = term;
     this.control = control;
+    member.self().tables().addForTerm(files.keySet());
+    member.self().tables().addForTerm(reported.keySet());
     files.put(member.self().name(), own);
     start.votes().forEach(this::add);
   }

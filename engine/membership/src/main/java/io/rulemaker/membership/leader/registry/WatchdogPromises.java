@@ -68,6 +68,8 @@ public final class WatchdogPromises {
     this.registry = registry;
     this.fencings = fencings;
     this.contacts = contacts;
+    List.of(missingSinceMs.keySet(), reportedMissing, responded.keySet())
+        .forEach(self.tables()::addForTerm);
   }
 
   /** Returns the longest wait for a node's watchdog, in ms; 0 if it is not relied on. */
