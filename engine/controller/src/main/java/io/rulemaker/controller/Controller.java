@@ -61,6 +61,7 @@ public final class Controller {
   private @Nullable Transition current;
 
   private final Set<String> leaving = new LinkedHashSet<>();
+  private Trigger fencingRetry = Trigger.FENCING_RETRY;
   private long decisions;
 
   /** The number of pauses that have begun and not ended. */
@@ -354,7 +355,7 @@ public final class Controller {
       }
       case FENCING_RETRY -> {
         if (fired.number() == decisions) { // Every later decision has repeated the fencing.
-          requestDecision(Trigger.urgent("a failed fencing is retried"));
+          requestDecision(fencingRetry);
         }
       }
       case RECHECK -> recheck(fired, "recheck timer expired");
@@ -403,7 +404,8 @@ public final class Controller {
   }
 
   /** Sets the timer that retries the failed fencings, unless a decision does that first. */
-  void scheduleFencingRetry(long delayMs, Step step) {
+  void scheduleFencingRetry(long delayMs, Trigger cause, Step step) {
+    fencingRetry = cause;
     step.add(
         new Effect.SetTimer(
             new ControllerTimer(ControllerTimer.Kind.FENCING_RETRY, identity.term(), decisions, 0),
@@ -505,7 +507,7 @@ public final class Controller {
       if (causes.isEmpty() && needsFollowUp(transition.run())) {
         requestDecision(Trigger.FOLLOW_UP);
       } else if (causes.isEmpty() && last && obligations.needsDecision()) {
-        requestDecision(Trigger.routine("an instance has missed a notification"));
+        requestDecision(Trigger.routine("an instance has missed a notification or restart"));
       }
     }
     releaseLeavingNodes(transition, last, step);

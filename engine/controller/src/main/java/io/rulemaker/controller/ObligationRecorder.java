@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class ObligationRecorder {
   private final WorkingCib cib;
 
-  /** The histories that have gained a notification since the last decision. */
+  /** The histories that have gained an obligation since the last decision. */
   private final Set<OperationHistory> recent = new HashSet<>();
 
   /** The owed notifications that a running action delivers. One that was sent earlier does not. */
@@ -94,6 +94,9 @@ final class ObligationRecorder {
             NOTIFICATIONS,
             history,
             word -> announcedBy(request.meta()).contains(word) && words.remove(word));
+      }
+      if (request.is(Task.MIGRATE_FROM) && history.has(RESTART)) {
+        recent.add(history);
       }
       if (stopped || (cib.isConfigured(request.resource()) && !isBusy(history))) {
         remove(PREREQUISITES, history, any -> true);
@@ -159,9 +162,9 @@ final class ObligationRecorder {
     }
   }
 
-  /** Returns whether a notification is owed that the last decision did not know of. */
+  /** Returns whether a notification or restart is owed that the last decision did not know of. */
   boolean needsDecision() {
-    return recent.stream().anyMatch(history -> history.has(NOTIFICATIONS));
+    return recent.stream().anyMatch(history -> history.has(NOTIFICATIONS) || history.has(RESTART));
   }
 
   /** Drops the notifications of the resources that receive none, if those may have changed. */

@@ -326,19 +326,27 @@ final class ResultProcessor {
     // The next decision comes later, so aborting would leave unrelated work, such as a stop,
     // unfinished.
     running.run().giveUp(action.id());
-    if (!controller.isCurrent(running.transition())) {
-      controller.requestDecision(Trigger.FENCING_ABANDONED);
-    }
+    boolean current = controller.isCurrent(running.transition());
     if (result.outcome() == FencingResult.Outcome.HELD) {
+      if (!current) {
+        controller.requestDecision(Trigger.FENCING_ABANDONED);
+      }
       step.add(new Effect.Note(text + "; it is not retried until the next decision"));
       return;
     }
     if (attempts == 1) {
       step.add(new Effect.Note(text + "; it is retried until it succeeds"));
     }
+    if (!current) {
+      // A later decision has held actions back for this fencing, so they do not wait for the
+      // back-off.
+      controller.scheduleFencingRetry(MIN_FENCING_PAUSE_MS, Trigger.FENCING_ABANDONED, step);
+      return;
+    }
     long tookMs =
         step.nowMs() - running.transition().dispatchedMs().getOrDefault(action.id(), step.nowMs());
     long delayMs = controller.settings().fencingRetryMs(attempts) - Math.max(0, tookMs);
-    controller.scheduleFencingRetry(Math.max(MIN_FENCING_PAUSE_MS, delayMs), step);
+    controller.scheduleFencingRetry(
+        Math.max(MIN_FENCING_PAUSE_MS, delayMs), Trigger.FENCING_RETRY, step);
   }
 }

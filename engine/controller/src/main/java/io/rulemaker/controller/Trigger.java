@@ -13,6 +13,7 @@ record Trigger(Kind kind, String text) {
   static final Trigger CYCLE =
       new Trigger(Kind.CYCLE, "actions were left unexecuted because of a dependency cycle");
 
+  static final Trigger FENCING_RETRY = urgent("a failed fencing is retried");
   static final Trigger FENCING_ABANDONED =
       new Trigger(Kind.AFTER_FENCINGS, "a running fencing failed");
 

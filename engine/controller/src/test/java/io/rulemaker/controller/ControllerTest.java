@@ -220,10 +220,12 @@ class ControllerTest extends ControllerSteps {
     parameter("port", "1");
     nowMs += 2_000; // The next decision does not wait for the stop.
     FencingResult noDevice = new FencingResult(FencingResult.Outcome.NO_DEVICE, "none", null);
-    Effect.FenceNode second =
+    Effect.SetTimer pause =
         step(new Event.FencingFinished(first.key(), first.request(), noDevice))
-            .of(Effect.FenceNode.class)
+            .of(Effect.SetTimer.class)
             .get(0);
+    Effect.FenceNode second =
+        step(new Event.TimerFired(pause.timer())).of(Effect.FenceNode.class).get(0);
 
     step(new Event.FencingFinished(second.key(), second.request(), noDevice));
     answer(open("stop", "db"), OperationResult.done(0));

@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.scheduler.config.LossDetection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -175,6 +176,31 @@ class BrokerOutageTest {
 
     assertEquals(List.of(), two.fenced);
     assertEquals(Set.of("a"), two.nodesOf("db"));
+  }
+
+  @Test
+  void memberThatIsFencingItselfDoesNotLeadAlone() {
+    ScriptedCluster two =
+        new ScriptedCluster(
+            EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
+            cib("no-quorum-policy", "suicide"),
+            "a",
+            "b");
+    two.virtual.network().useBrokers();
+    two.addExecutor("x");
+    two.startAll();
+    two.settle();
+    two.run(15_000);
+    two.fencingMs = 50_000;
+
+    two.virtual
+        .network()
+        .interruptBrokers(new TreeMap<>(Map.of("a", 25_000L, "b", 25_000L, "x", 25_000L)), false);
+    two.run(65_000);
+
+    assertEquals(
+        List.of("a", "b"),
+        two.fenced.stream().map(action -> action.request().target()).sorted().toList());
   }
 
   /** A refused start is retried when its transition ends, which must not bypass the pause. */

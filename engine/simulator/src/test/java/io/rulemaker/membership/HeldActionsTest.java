@@ -235,6 +235,43 @@ class HeldActionsTest extends RunningActionSteps {
   }
 
   @Test
+  void dependentThatMigratesStillRestartsAfterItsPrerequisite() {
+    String all =
+        BIG
+            + APP
+            + "order o1 Mandatory: big app; order o2 Mandatory: web app;"
+            + "rsc_defaults resource-stickiness=1000;";
+    start(all, "migrate_to big");
+    configure(all + ban("big", "b", "c"));
+    cluster.machine("c").powerOff();
+    cluster.run(5_000);
+    cluster.machine("c").start();
+    cluster.run(5_000);
+
+    configure(all + ban("big", "b", "c") + ban("app", "b", "c"));
+    finish();
+
+    List<String> actions = actions("app");
+    assertEquals("start a", actions.get(actions.size() - 1), actions::toString);
+  }
+
+  @Test
+  void failedFencingPausesEvenIfADecisionWasMadeMeanwhile() {
+    start(DB, "");
+    cluster.fencingMs = 10_000;
+    cluster.fencingWorks(false);
+    cluster.machine("c").powerOff();
+    cluster.until(() -> !cluster.fenced.isEmpty());
+
+    configure(DB + FS);
+    cluster.until(() -> cluster.machine("a").state().settled());
+
+    assertEquals(2, cluster.fenced.size(), "each of the two fencers has tried once");
+    cluster.run(3_000);
+    assertEquals(3, cluster.fenced.size());
+  }
+
+  @Test
   void refreshDoesNotRestartADependent() {
     start(FS + DB + "group service fs db; order o Mandatory: service web", "monitor fs");
 

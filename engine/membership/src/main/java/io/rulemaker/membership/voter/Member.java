@@ -241,6 +241,10 @@ public final class Member implements Participant {
       silence.arm();
       role.beginStep();
       handleInput(input);
+      if (member.quorum().counter().usesTwoNodeQuorum() && isAboutToBeFenced()) {
+        // It takes no votes, so it would otherwise lead alone, beside a peer that does the same.
+        member.quorum().counter().setAllMembersSeen(self.name(), false);
+      }
       invariants.check();
       role.finishStep();
       silence.arm();
