@@ -289,6 +289,15 @@ final class ServiceStates {
     down(service, atMs, run -> run.neededMs == ONGOING);
   }
 
+  /** Like {@link #down}, but a service that may have recovered unobserved stays unknown. */
+  void assumeDown(String service, long atMs) {
+    down(
+        service,
+        atMs,
+        run ->
+            run.neededMs == ONGOING && (run.unobserved.isEmpty() || run.downSinceMs() != ONGOING));
+  }
+
   /** Records that the last call of {@link #down} relied on no assumption about a lost node. */
   void verifyDown(String service) {
     runsOf(service).forEach(run -> run.verifiedDownMs = run.downMs);

@@ -403,9 +403,11 @@ final class ServiceTracker {
         && !hasRival()
         && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
         && unreported.stream().allMatch(this::isAssumedDown)) {
-      states.down(service, atMs);
       if (absences.keySet().stream().noneMatch(this::isAssumedDown)) {
+        states.down(service, atMs);
         states.verifyDown(service);
+      } else {
+        states.assumeDown(service, atMs);
       }
     }
   }

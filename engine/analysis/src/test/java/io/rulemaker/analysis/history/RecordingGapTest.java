@@ -111,6 +111,33 @@ class RecordingGapTest extends TimelineScript {
   }
 
   @Test
+  void serviceThatWasNeverSeenStaysUnknownIfALostNodeIsOnlyAssumedDown() {
+    disableFencing();
+    builder.runs(BEGIN_MS, Map.of());
+    newLeader(60_000, "have-quorum='0'", lostNode("s1"));
+    quorumLost(60_000, "s1");
+    loss(62_000, "s1");
+    advanceTo(98_000);
+
+    assertEquals(List.of(), outages());
+    assertEquals(2, unknown().size());
+  }
+
+  @Test
+  void serviceOnALostNodeStaysUnknownIfQuorumReturnsWithoutFencing() {
+    disableFencing();
+    webRunsOn("s1");
+    quorumLost(60_000, "s1");
+    builder.confirm(BEGIN_MS + 61_000);
+    newLeader(63_000, lostNode("s1"));
+    loss(63_000, "s1");
+    advanceTo(98_000);
+
+    assertEquals(List.of(), outages());
+    assertEquals("s1", unknown().get(0).from());
+  }
+
+  @Test
   void serviceThatWasSeenNotToRunIsNoPartOfLossOfQuorum() {
     configured(0, "");
     webRunsOn("s2");
