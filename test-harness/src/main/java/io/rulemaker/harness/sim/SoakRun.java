@@ -196,7 +196,7 @@ public final class SoakRun {
   /** Excludes the simulator, and a buffer of fixed capacity that takes most of a year to fill. */
   private static boolean isUnmeasured(Class<?> type) {
     return type == DuplicateFilter.class
-        || type.getName().startsWith("io.rulemaker.scenarios.")
+        || type.getName().startsWith("io.rulemaker.simulator.")
         || type.getName().startsWith("io.rulemaker.harness.");
   }
 
