@@ -220,7 +220,7 @@ public final class FailureDetector {
         .filter(
             watch ->
                 watch.links.size() > 1
-                    || watch.links.stream().anyMatch(link -> link.state.dropsLargePackets()))
+                    || watch.links.stream().anyMatch(link -> link.state.impaired()))
         .flatMap(watch -> watch.links.stream().map(link -> link.state))
         .toList();
   }
@@ -552,6 +552,9 @@ public final class FailureDetector {
       int pathMtu = link.mtu.limitBytes();
       if (pathMtu != link.state.pathMtu()) {
         link.state = link.state.withPathMtu(pathMtu);
+      }
+      if (link.state.udpBlocked() != (link.onlyTcpMs >= UDP_BLOCKED_MS)) {
+        link.state = link.state.withUdpBlocked(!link.state.udpBlocked());
       }
       linksChanged |= !link.state.equals(old);
     }

@@ -138,6 +138,20 @@ class FailureDetectorTest implements FailureDetector.Peer, FailureDetector.Datag
   }
 
   @Test
+  void reportsBlockedUdpUntilThePortIsOpened() {
+    start(7_000, 1);
+
+    udp[0] = false;
+    run(15_000);
+    assertEquals(List.of(true), detector.links().stream().map(PeerLink::udpBlocked).toList());
+
+    udp[0] = true;
+    run(15_000);
+    assertEquals(List.of(), detector.links());
+    assertNotLost();
+  }
+
+  @Test
   void neitherRandomLossNorOutageLooksLikeBlackHole() {
     interfaceMtu = 1_500;
     start(7_000, 1);

@@ -306,6 +306,11 @@ public final class HealthVerdict {
             .map(link -> link.node() + " (" + link.pathMtu() + " bytes)")
             .toList();
     addFor(narrow, WARNING, "path-mtu", "The path MTU is below the MTU of the interface");
+    addFor(
+        state.links().stream().filter(PeerLink::udpBlocked).map(PeerLink::node).distinct().toList(),
+        WARNING,
+        "udp-blocked",
+        "UDP is blocked, so a brief network outage can cause a failover");
     witness();
     configuration();
     List<String> awaited =

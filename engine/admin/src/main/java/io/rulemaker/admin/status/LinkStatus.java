@@ -12,6 +12,7 @@ import java.util.List;
 
 /** A member's view of its links to other nodes; serialized as one object per link. */
 public record LinkStatus(String node, List<String> members, List<PeerLink> links) {
+  public static final String UDP_ADVICE = "UDP is blocked; open the cluster port for UDP too";
 
   public static LinkStatus of(Reply.State state) {
     return new LinkStatus(state.node(), state.members(), state.links());
@@ -21,7 +22,7 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     if (links.stream()
-        .allMatch(link -> link.awaited() || (link.dropsLargePackets() && link.number() == 0))) {
+        .allMatch(link -> link.awaited() || (link.impaired() && link.number() == 0))) {
       lines.add("No redundant links. Connected members: " + String.join(", ", members));
     }
     if (!links.isEmpty()) {
@@ -44,7 +45,9 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
       return "not connected since " + since(link) + ": " + link.obstacle();
     }
     String state = link.up() ? "up" : "DOWN since " + since(link);
-    return link.dropsLargePackets() ? state + "; " + mtuAdvice(link) : state;
+    return state
+        + (link.dropsLargePackets() ? "; " + mtuAdvice(link) : "")
+        + (link.udpBlocked() ? "; " + UDP_ADVICE : "");
   }
 
   /** Describes an MTU black hole and its remedy. */
@@ -69,7 +72,8 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
           .put("up", link.up())
           .put("since", since(link))
           .put("obstacle", link.obstacle())
-          .put("pathMtu", link.dropsLargePackets() ? Integer.valueOf(link.pathMtu()) : null);
+          .put("pathMtu", link.dropsLargePackets() ? Integer.valueOf(link.pathMtu()) : null)
+          .put("udpBlocked", link.udpBlocked());
     }
     return array;
   }
@@ -85,7 +89,8 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
           .set("up", Boolean.toString(link.up()))
           .set("since", since(link))
           .set("obstacle", link.obstacle())
-          .set("path-mtu", link.dropsLargePackets() ? Integer.toString(link.pathMtu()) : null);
+          .set("path-mtu", link.dropsLargePackets() ? Integer.toString(link.pathMtu()) : null)
+          .set("udp-blocked", link.udpBlocked() ? "true" : null);
     }
     return xml;
   }

@@ -154,6 +154,9 @@ public record StatusText(
       if (link.node().equals(PeerLink.WITNESS) && link.up()) {
         out.item("Witness", link.address() + " " + new VotingText(state).witness());
       }
+      if (link.udpBlocked()) {
+        out.item("UDP", "link " + link.number() + " to " + peer + ": " + LinkStatus.UDP_ADVICE);
+      }
       if (link.dropsLargePackets()) {
         out.item(
             "Path MTU",

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one network link to another member. Links are reported for members that are
- * disconnected, have several links, or are behind a path that drops large packets.
+ * disconnected, have several links, or are behind a path that drops large packets or UDP.
  *
  * @param node the other member
  * @param number the zero-based index of the address, in configured order
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the member is not connected at all; null if it is connected
  * @param pathMtu the largest IP packet that reaches the member, in bytes, if larger ones are
  *     silently dropped; otherwise 0
+ * @param udpBlocked whether the member answers over TCP, but not over UDP
  */
 public record PeerLink(
     String node,
@@ -22,7 +23,8 @@ public record PeerLink(
     boolean up,
     long sinceMs,
     @Nullable String obstacle,
-    int pathMtu) {
+    int pathMtu,
+    boolean udpBlocked) {
 
   /** The name used for the witness, which is not a member. */
   public static final String WITNESS = "witness";
@@ -38,7 +40,7 @@ public record PeerLink(
     this(node, number, address, up, sinceMs, null);
   }
 
-  /** Creates a link that drops no large packets. */
+  /** Creates a link that is not impaired. */
   public PeerLink(
       String node,
       int number,
@@ -46,12 +48,21 @@ public record PeerLink(
       boolean up,
       long sinceMs,
       @Nullable String obstacle) {
-    this(node, number, address, up, sinceMs, obstacle, 0);
+    this(node, number, address, up, sinceMs, obstacle, 0, false);
   }
 
   /** Returns a copy with another path MTU. */
   public PeerLink withPathMtu(int bytes) {
-    return new PeerLink(node, number, address, up, sinceMs, obstacle, bytes);
+    return new PeerLink(node, number, address, up, sinceMs, obstacle, bytes, udpBlocked);
+  }
+
+  public PeerLink withUdpBlocked(boolean blocked) {
+    return new PeerLink(node, number, address, up, sinceMs, obstacle, pathMtu, blocked);
+  }
+
+  /** Returns whether the path drops some kind of packet. */
+  public boolean impaired() {
+    return dropsLargePackets() || udpBlocked;
   }
 
   /** Returns whether the path is an MTU black hole. */

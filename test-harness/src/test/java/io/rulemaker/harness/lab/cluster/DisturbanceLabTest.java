@@ -141,6 +141,8 @@ class DisturbanceLabTest {
     assertHarmless("a blackout", () -> disturbance.blackout(follower, TOLERATED_MS - 2_000));
     String log = lab.run(leader, "cat", "/var/log/rulemaker/service.log");
     assertEquals(1, log.lines().filter(line -> line.contains("but not over UDP")).count(), log);
+    String status = lab.run(leader, "sh", "-c", "rulemaker status || true");
+    assertTrue(status.contains("UDP is blocked"), status);
   }
 
   /** Linux repeats ARP requests once per second, which is longer than the shortest margin. */
