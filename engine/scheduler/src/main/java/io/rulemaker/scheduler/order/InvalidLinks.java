@@ -1,31 +1,26 @@
 package io.rulemaker.scheduler.order;
 
+import com.google.common.collect.Iterables;
+import com.google.common.graph.Traverser;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
-import java.util.ArrayDeque;
 import java.util.List;
 
 /** Disables links that make a launcher wait for its own guest or form a cycle (OG-35, OG-36). */
 final class InvalidLinks {
-  private final int[] visited;
-  private int visit;
-
-  private InvalidLinks(Cluster cluster) {
-    visited = new int[cluster.actions.size() + 1];
-  }
+  private InvalidLinks() {}
 
   static void disable(Cluster cluster) {
     List<Action> actions = cluster.actions;
     if (cluster.hasRemoteNodes()) {
       actions.forEach(InvalidLinks::disableGuestInversions);
     }
-    InvalidLinks loops = new InvalidLinks(cluster);
     for (int i = actions.size() - 1; i >= 0; i--) {
       if (actions.get(i).is(Task.MIGRATE_TO)) {
-        loops.disableLoadLoops(actions.get(i));
+        disableLoadLoops(actions.get(i));
       }
     }
   }
@@ -54,7 +49,7 @@ final class InvalidLinks {
    * Disables capacity links that form a cycle, because two migrations that wait for each other's
    * capacity would deadlock (OG-36).
    */
-  private void disableLoadLoops(Action migration) {
+  private static void disableLoadLoops(Action migration) {
     List<Link> inputs = migration.inputs;
     for (int i = inputs.size() - 1; i >= 0; i--) {
       Link link = inputs.get(i);
@@ -67,24 +62,15 @@ final class InvalidLinks {
   }
 
   /** Returns whether {@code from} waits, directly or indirectly, for {@code target}. */
-  private boolean leadsTo(Action from, Action target) {
-    visit++;
-    ArrayDeque<Action> toVisit = new ArrayDeque<>();
-    toVisit.push(from);
-    while (!toVisit.isEmpty()) {
-      Action action = toVisit.pop();
-      if (action == target) {
-        return true;
-      }
-      if (visited[action.id] != visit) {
-        visited[action.id] = visit;
-        for (Link link : action.inputs) {
-          if (GraphRelevance.includes(link, action)) {
-            toVisit.push(link.other);
-          }
-        }
-      }
-    }
-    return false;
+  private static boolean leadsTo(Action from, Action target) {
+    return Iterables.contains(
+        Traverser.forGraph(InvalidLinks::awaitedBy).breadthFirst(from), target);
+  }
+
+  private static List<Action> awaitedBy(Action action) {
+    return action.inputs.stream()
+        .filter(link -> GraphRelevance.includes(link, action))
+        .map(link -> link.other)
+        .toList();
   }
 }

@@ -13,7 +13,6 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.place.InstancePairing;
 import io.rulemaker.scheduler.place.InstancePairing.PairingBasis;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -30,9 +29,6 @@ import java.util.List;
 final class RestartProbes {
   private final Cluster cluster;
   private final int[] outputsBefore;
-  private final int[] visited;
-  private final ArrayDeque<Action> toVisit = new ArrayDeque<>();
-  private int visit;
   private BitSet relevantActions;
 
   /** Records the number of output links that each action has before flag propagation. */
@@ -40,7 +36,6 @@ final class RestartProbes {
     this.cluster = cluster;
     List<Action> actions = cluster.actions;
     outputsBefore = new int[actions.size() + 1];
-    visited = new int[actions.size() + 1];
     for (Action action : actions) {
       outputsBefore[action.id] = action.outputs.size();
     }
@@ -96,25 +91,22 @@ final class RestartProbes {
   /** Returns the stops and demotions of the restarting resources ordered after {@code start}. */
   private List<Action> findDeactivationsAfter(Action probe, Action start) {
     List<Action> downs = new ArrayList<>();
-    visit++;
-    toVisit.push(start);
-    while (!toVisit.isEmpty()) {
-      Action action = toVisit.pop();
-      if (visited[action.id] == visit || !relevantActions.get(action.id)) {
-        continue;
-      }
-      visited[action.id] = visit;
-      if (action.resource instanceof Primitive primitive && primitive != probe.resource) {
-        collectDeactivations(action, primitive, downs);
-      }
-      List<Link> outputs = action.outputs;
-      for (int i = 0, n = outputsBefore[action.id]; i < n; i++) {
-        if (shouldFollowLink(probe, action, outputs.get(i))) {
-          toVisit.push(outputs.get(i).other);
+    if (relevantActions.get(start.id)) {
+      for (Action action :
+          Traverser.<Action>forGraph(each -> followers(probe, each)).depthFirstPreOrder(start)) {
+        if (action.resource instanceof Primitive primitive && primitive != probe.resource) {
+          collectDeactivations(action, primitive, downs);
         }
       }
     }
     return downs;
+  }
+
+  private List<Action> followers(Action probe, Action action) {
+    return Lists.reverse(action.outputs.subList(0, outputsBefore[action.id])).stream()
+        .filter(link -> relevantActions.get(link.other.id) && shouldFollowLink(probe, action, link))
+        .map(link -> link.other)
+        .toList();
   }
 
   private static void collectDeactivations(Action up, Primitive primitive, List<Action> into) {
