@@ -14,7 +14,7 @@ import java.util.Map;
  * @param cluster the cluster name
  * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
- * @param lossDetectionMs the loss detection time from this node's own file, in ms; see {@link
+ * @param lossDetectionMs the loss detection time in ms unless the CIB sets one; see {@link
  *     LossDetection}. It applies only while the cluster configuration sets no loss detection time.
  * @param minLossDetectionMs the shortest loss detection time that the bus supports, in ms
  * @param zone the time zone that this node records as leader if the configuration has none

@@ -145,7 +145,7 @@ public final class SimulatedMachine {
     return random;
   }
 
-  /** Sets {@code loss-detection} in the node file, in ms. Takes effect at the next start. */
+  /** Sets the default loss detection time, in ms. Takes effect at the next start. */
   public void setLocalLossDetection(long ms) {
     localLossDetectionMs = ms;
   }

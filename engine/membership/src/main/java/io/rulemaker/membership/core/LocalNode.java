@@ -92,7 +92,7 @@ public final class LocalNode {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
-  /** Returns the loss detection time set in a CIB, or that of node.yaml if the CIB sets none. */
+  /** Returns the loss detection time set in a CIB, or the default if the CIB sets none. */
   public LossDetection lossDetection(Element cib) {
     return LossDetection.configured(options(cib)::value)
         .orElse(new LossDetection(settings.lossDetectionMs()));

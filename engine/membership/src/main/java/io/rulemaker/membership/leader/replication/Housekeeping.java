@@ -78,8 +78,7 @@ public final class Housekeeping {
     complete(configuration, members, armed, self.settings().cluster(), self.settings().zone());
     LossDetection own = new LossDetection(self.settings().lossDetectionMs());
     if (!own.equals(LossDetection.DEFAULT)) {
-      // Store this node's loss detection time in the configuration, so that the value stays the
-      // same after a leader change.
+      // A simulation has its own default, and decisions read only the CIB.
       property(configuration, LossDetection.PROPERTY, own.toString(), false);
     }
     recordTransport(configuration);
