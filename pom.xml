@@ -38,7 +38,7 @@
     <archunit.version>1.5.1</archunit.version>
     <!-- Later versions do not run on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.15</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Earlier versions do not report the tests that an assumption in @BeforeAll skips. -->
     <surefire.version>3.6.1</surefire.version>
     <jacoco.version>0.8.16</jacoco.version>

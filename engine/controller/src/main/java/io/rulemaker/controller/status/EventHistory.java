@@ -1,5 +1,7 @@
 package io.rulemaker.controller.status;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.scheduler.model.Options;
@@ -129,7 +131,7 @@ final class EventHistory {
 
   private void removeOldest(Deque<RecordedEvent> entries) {
     RecordedEvent oldest = entries.removeFirst();
-    elements.remove(oldest.timeMs()).detach();
+    requireNonNull(elements.remove(oldest.timeMs())).detach();
     sizes.merge(oldest.type(), -1, Integer::sum);
   }
 
