@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rulemaker</groupId>
   <artifactId>rulemaker</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Rulemaker</name>
   <description>A rule-engine-driven high-availability cluster resource manager</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.rulemaker</groupId>
     <artifactId>rulemaker-engine-modules</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>rulemaker-node</artifactId>
   <name>Rulemaker node</name>

@@ -45,7 +45,7 @@ public final class Housekeeping {
   private static final String SET = "cib-bootstrap-options";
 
   /** The release series, which tools display as {@code dc-version}. */
-  private static final String VERSION = "rulemaker-0.4";
+  private static final String VERSION = "rulemaker-0.5";
 
   private final LocalNode self;
   private final MemberView view;
