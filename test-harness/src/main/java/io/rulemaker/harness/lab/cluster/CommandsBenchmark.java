@@ -81,8 +81,14 @@ public final class CommandsBenchmark {
     int loaded = 0;
     for (int size : plan.sizes()) {
       for (Map.Entry<String, ClusterStack> each : stacks.entrySet()) {
-        each.getValue().load(lab, host, resources(each.getKey(), loaded, size, host));
-        awaitIdle(each.getValue(), host);
+        // Without its throttle, Pacemaker's daemons fall behind and restart during a large load.
+        ClusterStack stack = each.getValue();
+        stack.load(lab, host, "property load-threshold=80%\n");
+        stack.load(lab, host, resources(each.getKey(), loaded, size, host));
+        awaitIdle(stack, host);
+        // Both managers share the processors, so neither may throttle itself for the other.
+        stack.load(lab, host, "property load-threshold=1000%\n");
+        awaitIdle(stack, host);
       }
       loaded = size;
       List<String> command =
@@ -117,11 +123,10 @@ public final class CommandsBenchmark {
     }
     for (ClusterStack stack : stacks.values()) {
       awaitIdle(stack, cluster.anyHost());
-      // Both managers share the processors, so neither may throttle itself for the other.
       stack.load(
           lab,
           cluster.anyHost(),
-          "property stonith-enabled=false node-action-limit=4 load-threshold=1000%\n"
+          "property stonith-enabled=false node-action-limit=4\n"
               + "rsc_defaults resource-stickiness=1\n");
     }
     String leader = cluster.stack().leader(lab, cluster.anyHost());
