@@ -101,13 +101,6 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     }
   }
 
-  @Override
-  public void lost(long atMs, String why) {
-    entry("lost", atMs).put("why", why);
-    output.progress(
-        "%s  DIFFERENT  %s; the rest of this term cannot be compared".formatted(time(atMs), why));
-  }
-
   private ObjectNode entry(String list, long atMs) {
     return json.withArray(list).addObject().put("at", time(atMs));
   }

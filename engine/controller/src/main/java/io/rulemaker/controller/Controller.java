@@ -67,6 +67,9 @@ public final class Controller {
   /** The number of pauses that have begun and not ended. */
   private int pauses;
 
+  /** Whether this controller replays a recording, which determines when it decides. */
+  private boolean replaying;
+
   private List<Trigger> lastCauses = List.of();
   private long eventsAtDecision;
 
@@ -119,7 +122,8 @@ public final class Controller {
   }
 
   /**
-   * Creates a controller that resumes from a recorded checkpoint.
+   * Creates a controller that resumes from a recorded checkpoint. It decides only in {@link
+   * #repeatDecision}, because the leader may have had other policies, or run another release.
    *
    * @param before the previous decision, which was made for the same CIB; null if the next step
    *     makes a new decision
@@ -127,6 +131,7 @@ public final class Controller {
   public static Controller resume(
       Decider decider, PolicySet policies, Recording.SegmentBegun from, @Nullable Decision before) {
     Controller controller = new Controller(decider, policies, from.controller(), from.cib());
+    controller.replaying = true;
     controller.decisions = from.transitions();
     controller.timer.restore(from.timers());
     controller.results.restore(from.failedFencings());
@@ -295,6 +300,13 @@ public final class Controller {
     return step.effects();
   }
 
+  /** Makes a decision at a point of a recording at which the leader made or attempted one. */
+  public void repeatDecision(long nowMs) {
+    Step step = new Step(nowMs);
+    decide(step);
+    advance(step);
+  }
+
   /** Applies an asynchronously computed decision, continuing the step that requested it. */
   public Effects decided(TransitionPlan result) {
     Step step = new Step(requireNonNull(pendingDecision).atMs());
@@ -420,7 +432,7 @@ public final class Controller {
   private void advance(Step step) {
     while (true) {
       transitions.all().forEach(each -> execute(each, step));
-      if (pendingDecision != null || causes.isEmpty()) {
+      if (replaying || pendingDecision != null || causes.isEmpty()) {
         return;
       }
       if (pauses > 0
@@ -428,12 +440,6 @@ public final class Controller {
           || timer.isInGrace(transitions.lastDispatchMs(), decisions, step)
           || !timer.mayDecide(settings, step)) {
         return;
-      }
-      if (current != null) {
-        Transition superseded = current;
-        superseded.run().abort(Score.INFINITY);
-        end(superseded, step);
-        execute(superseded, step);
       }
       decide(step);
     }
@@ -454,6 +460,12 @@ public final class Controller {
   }
 
   private void decide(Step step) {
+    if (current != null) {
+      Transition superseded = current;
+      superseded.run().abort(Score.INFINITY);
+      end(superseded, step);
+      execute(superseded, step);
+    }
     pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
     cib.limitExecutorHealth(step.nowSeconds());

@@ -32,7 +32,6 @@ public final class RecordingReplay {
   private List<PolicySource> active;
   private Planner planner;
   private Controller controller;
-  private Ending ending;
   private long atMs;
   private int segments;
   private int decisions;
@@ -49,12 +48,6 @@ public final class RecordingReplay {
      * decision, in ms since 1970.
      */
     void decided(long atMs, Recording.Decided then, DecisionDifference difference);
-
-    /**
-     * Called when the replay makes more or fewer decisions in a step than were recorded. The rest
-     * of the segment is skipped.
-     */
-    void lost(long atMs, String why);
   }
 
   /** The result of a replay. */
@@ -114,24 +107,18 @@ public final class RecordingReplay {
   private void take(StepTaken step) {
     steps++;
     atMs = step.atMs();
-    ending = step.ending();
     if (step.disabledPolicies() != null) {
       PolicyRecord.of(step.disabledPolicies()).writeTo(controller.cib());
     }
-    recorded.clear();
+    controller.step(step.events(), atMs);
     recorded.addAll(step.decisions());
-    try {
-      controller.step(step.events(), atMs);
-    } catch (UnrecordedDecisionException e) {
-      abandonSegment("the replay made a decision that was not recorded");
-      return;
+    while (!recorded.isEmpty()) {
+      controller.repeatDecision(atMs);
     }
-    if (!recorded.isEmpty()) {
-      decisions += recorded.size();
-      abandonSegment("the replay did not make a recorded decision: " + recorded.peek().causes());
-    } else if (ending != Ending.COMPLETED && !controller.decides()) {
-      abandonSegment("the replay did not begin a decision that the cluster attempted");
-    } else if (ending == Ending.DECISION_FAILED) {
+    if (step.ending() != Ending.COMPLETED) {
+      controller.repeatDecision(atMs);
+    }
+    if (step.ending() == Ending.DECISION_FAILED) {
       controller.undecided();
     }
   }
@@ -151,27 +138,13 @@ public final class RecordingReplay {
     return planner.decide(snapshot);
   }
 
-  private void abandonSegment(String why) {
-    differences++;
-    controller = null;
-    listener.lost(atMs, why);
-  }
-
-  /** Thrown to abort a step when the replay makes a decision that is not in the recording. */
-  private static final class UnrecordedDecisionException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
   private Decision decide(ClusterSnapshot snapshot) {
-    if (recorded.isEmpty() && ending != Ending.COMPLETED) {
+    Recording.Decided then = recorded.poll();
+    if (then == null) {
       return null; // The decision stays pending, as it did in the cluster.
     }
     Decision now = schedule(snapshot);
     decisions++;
-    Recording.Decided then = recorded.poll();
-    if (then == null) {
-      throw new UnrecordedDecisionException();
-    }
     DecisionDifference difference = DecisionDifference.between(then, now);
     differences += difference.none() ? 0 : 1;
     listener.decided(atMs, then, difference);

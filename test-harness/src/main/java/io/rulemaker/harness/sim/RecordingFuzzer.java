@@ -95,7 +95,4 @@ record RecordingFuzzer(
 
   @Override
   public void decided(long atMs, Recording.Decided then, DecisionDifference difference) {}
-
-  @Override
-  public void lost(long atMs, String why) {}
 }

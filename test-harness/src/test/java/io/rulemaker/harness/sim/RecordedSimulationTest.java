@@ -78,11 +78,6 @@ class RecordedSimulationTest {
                         differences.add(atMs + ": " + then.transition() + " " + difference);
                       }
                     }
-
-                    @Override
-                    public void lost(long atMs, String why) {
-                      differences.add(atMs + ": " + why);
-                    }
                   })
               .run(reader);
       decisions += result.decisions();

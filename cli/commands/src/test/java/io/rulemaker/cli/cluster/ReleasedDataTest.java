@@ -127,6 +127,23 @@ class ReleasedDataTest {
     assertTrue(assertOpens(release).recovering());
   }
 
+  /**
+   * The simulator of 0.4.0 wrote these recordings. Its leader decided at other times: at once after
+   * a failed fencing, and during a cleanup.
+   */
+  @ParameterizedTest
+  @CsvSource({"failed-fencing, 6", "cleanup, 7"})
+  void replaysEveryDecisionOfRecording(String name, int decisions) {
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
+    String file = SAMPLES.resolve("0.4.0").resolve(name + ".jsonl.gz").toString();
+
+    int exitCode = Main.run(new String[] {"replay", file}, new Console(out, out));
+
+    assertEquals(ExitCodes.OK, exitCode, output::toString);
+    assertTrue(output.toString().contains(": " + decisions + " decisions in "), output::toString);
+  }
+
   private static void assertFormat(int format, String document) {
     assertTrue(document.startsWith("rulemaker-document " + format + " "), document);
   }
