@@ -28,6 +28,9 @@ public final class QuorumCounter {
   /** The members whose running service has seen all members together, as far as is known. */
   private final Set<String> sawAll = new HashSet<>();
 
+  /** Whether the owner is fencing itself, and must therefore not have quorum alone. */
+  private boolean fencingItself;
+
   /**
    * The members and the quorum section of a node's own file, which apply until a leader has
    * committed the {@link Members} and the {@link QuorumOptions}.
@@ -166,7 +169,7 @@ public final class QuorumCounter {
   /** Returns whether a partition need no longer wait for all members. */
   public boolean sawAll(Collection<String> present) {
     return usesTwoNodeQuorum()
-        ? present.stream().filter(this::canAttest).anyMatch(sawAll::contains)
+        ? !fencingItself && present.stream().filter(this::canAttest).anyMatch(sawAll::contains)
         : !sawAll.isEmpty();
   }
 
@@ -197,6 +200,18 @@ public final class QuorumCounter {
     } else {
       sawAll.remove(member);
     }
+  }
+
+  public boolean isFencingItself() {
+    return fencingItself;
+  }
+
+  /**
+   * Suspends or resumes two-node quorum. A member that is fencing itself takes no votes, so it
+   * would otherwise lead alone, beside a peer that does the same.
+   */
+  public void setFencingItself(boolean fencing) {
+    fencingItself = fencing;
   }
 
   /** Returns whether the given members would have quorum. */

@@ -203,6 +203,33 @@ class BrokerOutageTest {
         two.fenced.stream().map(action -> action.request().target()).sorted().toList());
   }
 
+  /** Its service has not restarted, so it has still seen its peer. */
+  @ParameterizedTest
+  @CsvSource({"a, b, 50", "b, a, 50", "a, b, 15000", "b, a, 15000"})
+  void memberThatFailsToFenceItselfContinuesAlone(String survivor, String peer, long fencingMs) {
+    ScriptedCluster two =
+        new ScriptedCluster(
+            EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
+            cib("no-quorum-policy", "suicide"),
+            "a",
+            "b");
+    two.virtual.network().useBrokers();
+    two.startAll();
+    two.settle();
+    two.run(15_000);
+    two.fencingMs = fencingMs;
+    two.virtual.fencer().setBroken(survivor, true);
+
+    two.virtual
+        .network()
+        .interruptBrokers(new TreeMap<>(Map.of("a", 30_000L, "b", 30_000L)), false);
+    two.until(() -> two.fenced.stream().anyMatch(call -> call.request().target().equals(survivor)));
+    two.machine(peer).powerOff();
+    two.run(200_000);
+
+    assertEquals(Set.of(survivor), two.nodesOf("db"));
+  }
+
   /** A refused start is retried when its transition ends, which must not bypass the pause. */
   @Test
   void refusedStartDoesNotFenceNodeWithinGracePeriod() {

@@ -100,7 +100,13 @@ public record Leadership(
     QuorumCounter counter = member().quorum().counter();
     start
         .votes()
-        .forEach((node, state) -> counter.setAllMembersSeen(node, state.vote().allMembersSeen()));
+        .forEach(
+            (node, state) -> {
+              // The vote of a member that is fencing itself conceals that it has seen its peer.
+              if (!(counter.isFencingItself() && node.equals(member().self().name()))) {
+                counter.setAllMembersSeen(node, state.vote().allMembersSeen());
+              }
+            });
     member().quorum().adopt(document);
     LocalNode self = member().self();
     // A longer time may never be committed, and the next leader would then not wait for it.
@@ -201,6 +207,11 @@ public record Leadership(
       context.publisher().findings(result.findings());
       loop.publish();
     }
+  }
+
+  /** Recounts the votes, because this member has failed to fence itself. */
+  public void handleVoteRestored() {
+    partition.handleVoteRestored();
   }
 
   /** Passes an expired timer to all components; only the one that set it reacts. */

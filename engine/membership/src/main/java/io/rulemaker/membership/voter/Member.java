@@ -7,6 +7,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
@@ -241,10 +242,7 @@ public final class Member implements Participant {
       silence.arm();
       role.beginStep();
       handleInput(input);
-      if (member.quorum().counter().usesTwoNodeQuorum() && isAboutToBeFenced()) {
-        // It takes no votes, so it would otherwise lead alone, beside a peer that does the same.
-        member.quorum().counter().setAllMembersSeen(self.name(), false);
-      }
+      updateSelfFencing();
       invariants.check();
       role.finishStep();
       silence.arm();
@@ -373,6 +371,15 @@ public final class Member implements Participant {
         && !state.isQuorate()
         && FencingDigest.hasDevices(member.disk().cib())
         && self.options(member.disk().cib()).selfFencesWithoutQuorum();
+  }
+
+  private void updateSelfFencing() {
+    QuorumCounter counter = member.quorum().counter();
+    boolean before = counter.isFencingItself();
+    counter.setFencingItself(counter.usesTwoNodeQuorum() && isAboutToBeFenced());
+    if (before && !counter.isFencingItself()) {
+      state.ifLeading(Leadership::handleVoteRestored);
+    }
   }
 
   private void handleWitnessResponse(WitnessVoteResponse response) {
