@@ -8,6 +8,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.fixtures.RetainedSize;
 import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.NodeTables;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -134,5 +135,34 @@ class RemovalLeftoversTest {
     deleteNode();
 
     assertEquals(Set.of(), unbounded(leftovers()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsAFencedMemberThatWasNotRemoved(boolean brokers) {
+    ScriptedCluster two =
+        new ScriptedCluster(
+            EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
+            ScriptedCluster.cib(true, "b"),
+            "a",
+            "b");
+    if (brokers) {
+      two.virtual.network().useBrokers();
+    }
+    two.startAll();
+    two.settle();
+    two.run(15_000);
+    two.machine("b").powerOff();
+    two.until(() -> two.nodesOf("db").equals(Set.of("a")));
+    two.machine("b").powerOff();
+
+    two.run(NodeTables.RETENTION_MS + 2 * NodeTables.SWEEP_INTERVAL_MS);
+    two.setProperty("batch-limit", "7");
+    two.settle();
+    assertEquals(Set.of("a"), two.nodesOf("db"));
+
+    two.machine("b").start();
+    two.until(() -> two.nodesOf("db").equals(Set.of("b")));
+    assertEquals(1, two.fenced.size());
   }
 }
