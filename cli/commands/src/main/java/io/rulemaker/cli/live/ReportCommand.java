@@ -110,11 +110,14 @@ public final class ReportCommand implements Callable<Integer> {
     return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  /** Returns the names of the connected members and of all other online nodes. */
+  /** Returns the names of this host, the connected members and all other online nodes. */
   private List<String> hosts() {
     Reply.State state = session.admin().state();
     Stream<Node> online = Cibs.observe(state.cib()).nodes.stream().filter(Node::online);
-    return Stream.concat(state.members().stream(), online.map(n -> n.name)).distinct().toList();
+    return Stream.of(state.members().stream(), Stream.of(state.node()), online.map(n -> n.name))
+        .flatMap(names -> names)
+        .distinct()
+        .toList();
   }
 
   /** Fetches a host's archive; returns null on success, or the reason for the failure. */

@@ -147,6 +147,17 @@ class OtherLiveCommandsTest extends LiveConnectionTest {
     assertTrue(ok("status").contains("Current DC: NONE (term 65)"));
   }
 
+  /** A member that cannot reach its Kafka brokers is not even connected to itself. */
+  @Test
+  void reportAsksItsOwnHostIfNoMemberIsConnected(@TempDir Path directory) {
+    cluster.members = List.of();
+    cluster.cib.removeChildren(child -> child.is("status"));
+
+    run("report", directory.resolve("report.tar.gz").toString());
+
+    assertEquals("n1", onlyCommand(Command.GetDiagnostics.class).node());
+  }
+
   @Test
   void exitsWithNotConnectedWhenNoMemberResponds() {
     StringWriter err = new StringWriter();
