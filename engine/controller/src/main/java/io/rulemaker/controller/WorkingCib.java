@@ -105,6 +105,8 @@ final class WorkingCib {
     SchemaUpgrade.upgrade(cib, notice -> {});
     CibVersion.of(cib).afterConfigurationChange(change.adminEpoch()).writeTo(cib);
     cib.set(CibVersion.WRITTEN, time.toString()).set("update-client", change.origin());
+    // Only a stored configuration describes its change; these still describe an earlier one.
+    cib.set("update-reason", null).set("update-kind", null).set("update-subject", null);
     status.configurationReplaced();
     cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();

@@ -280,6 +280,19 @@ class ControllerTest extends ControllerSteps {
     assertEquals(List.of(open("start", "db")), last.of(PerformOperation.class));
   }
 
+  /** A new leader starts from the stored configuration, which describes its last change. */
+  @Test
+  void configurationChangeDropsTheDescriptionOfAnEarlierOne() {
+    cluster(false);
+    List<String> names = List.of("update-reason", "update-kind", "update-subject");
+    names.forEach(name -> controller.cib().set(name, "earlier"));
+    Element configuration = controller.cib().child("configuration").copy();
+
+    step(new Event.ConfigurationChanged(configuration, "something new", "root"));
+
+    assertEquals(List.of(), names.stream().filter(controller.cib()::has).toList());
+  }
+
   @Test
   void permitsNodeToLeaveAfterShutdownRequest() {
     cluster(false);
