@@ -9,6 +9,8 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.simulator.ActualState;
 import io.rulemaker.simulator.SimulatedService;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +25,7 @@ final class RecordedMonitors {
       for (Element resource : state.descendants("lrm_resource")) {
         if (node.equals(state.get("uname", state.id()))
             && actualState.service(node, resource.id()) != null) {
-          resource.children("lrm_rsc_op").forEach(entry -> add(actions, node, resource, entry));
+          latestResults(resource).forEach(entry -> add(actions, node, resource, entry));
         }
       }
     }
@@ -37,6 +39,8 @@ final class RecordedMonitors {
     if (intervalMs == 0 || !"0".equals(entry.get("op-status"))) {
       return;
     }
+    // A first run that waited for another monitor would be rejected once a leader is elected.
+    boolean waits = actions.stream().anyMatch(it -> it.request().resource().equals(resource.id()));
     OperationRequest request =
         new OperationRequest(
             resource.id(),
@@ -47,8 +51,24 @@ final class RecordedMonitors {
             Map.of(),
             Map.of(),
             OperationRequest.DEFAULT_TIMEOUT_MS,
-            0);
+            waits ? intervalMs : 0);
     TransitionKey key = new TransitionKey(0, 0, exitCode, SimulatedService.RECORDED);
     actions.add(new PerformOperation(key, 0, node, request));
+  }
+
+  /** Returns one entry for each operation; one that has failed before has two. */
+  private static Collection<Element> latestResults(Element resource) {
+    Map<String, Element> latest = new LinkedHashMap<>();
+    for (Element entry : resource.children("lrm_rsc_op")) {
+      latest.merge(
+          entry.get("operation") + "_" + entry.get("interval"),
+          entry,
+          (one, other) -> callId(other) > callId(one) ? other : one);
+    }
+    return latest.values();
+  }
+
+  private static int callId(Element entry) {
+    return Integers.parse(entry.get("call-id"), 0);
   }
 }

@@ -147,6 +147,34 @@ class ReplayTest {
     assertEquals(List.of(), result.failures(), String.join("\n", lines));
   }
 
+  @ParameterizedTest
+  @CsvSource({"10000, db_last_failure_0, 7", "60000, db_monitor_60000, 0"})
+  void resumesSeveralMonitorEntriesWithoutFailure(long intervalMs, String id, int exitCode)
+      throws ScenarioException, IOException {
+    String earlier =
+        operation("monitor", intervalMs, 1)
+            .replaceFirst("db_monitor_\\d+", id)
+            .replace("rc-code=\"0\"", "rc-code=\"" + exitCode + "\"")
+            .replace("0:0;", "0:" + exitCode + ";");
+    String history = operation("start", 0, 2) + operation("monitor", 10_000, 3) + earlier;
+
+    // A single node leads while the first monitor is still running.
+    String cluster =
+        CLUSTER
+            .replace("<node id=\"2\" uname=\"n2\"/>", "")
+            .replace("STATUS", "<status>" + state(1, "n1", history) + "</status>");
+    Path file =
+        Files.writeString(
+            directory.resolve("s.yaml"),
+            cluster + "steps: [{wait: 2min, expect: {running: {db: n1}, nothing-moved: true}}]");
+
+    ReplayResult result = Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add));
+
+    String output = String.join("\n", lines);
+    assertEquals(List.of(), result.failures(), output);
+    assertFalse(output.contains("FAILED"), output);
+  }
+
   @Test
   void rejectsInitialNodesIfReplayResumesFromStatus() {
     String status = "<status>" + state(1, "n1", "") + "</status>";
