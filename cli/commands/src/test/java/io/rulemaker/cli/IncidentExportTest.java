@@ -134,6 +134,8 @@ class IncidentExportTest {
   /** Runs steps while recording, and returns their actions. */
   private List<String> record(String steps) throws Exception {
     Files.writeString(directory.resolve("cluster.crm"), CLUSTER);
+    Files.writeString(
+        directory.resolve("extended.crm"), CLUSTER + "primitive web Dummy\ngroup site web\n");
     Element licensed = ScenarioInput.cib("cluster", CLUSTER);
     ConfiguredPolicies.put(
         licensed.child("configuration"), new PolicySource("license.drl", POLICY));
@@ -180,6 +182,8 @@ class IncidentExportTest {
         "operation-fails: {resource: db, operation: stop, node: n1}, standby: n1",
         "parameters: {resource: app, set: {fake: MARKER-6}}, attribute: {node: n3, name: note, value: MARKER}, node-lost: n2",
         "node-leaves: n3, standby: [n1, n2]",
+        "operation-fails: {resource: web, operation: start, times: 1}, configure: extended.crm",
+        "operation-hangs: {resource: site, operation: start, times: 1}, configure: extended.crm",
         "configure: licensed.xml, wait: 1min, attribute: {node: n3, name: seats, value: 1}"
       })
   void exportReplaysWithSameActionsAndWithoutSecrets(String steps) throws Exception {

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -68,14 +69,31 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
 
   /** Replaces the configuration with an inline one, or with the content of the named file. */
   private void replace(String document) throws ScenarioException {
+    String source = ScenarioReader.isDocument(document) ? "" : " by " + document;
+    change(read(document).child("configuration"), "configuration replaced" + source);
+  }
+
+  private Element read(String document) throws ScenarioException {
     if (ScenarioReader.isDocument(document)) {
-      Element cib = ScenarioInput.cib(scenario.file(), document);
-      change(cib.child("configuration"), "configuration replaced");
-    } else {
-      Path file = Path.of(scenario.file()).toAbsolutePath().resolveSibling(document);
-      Element cib = ScenarioInput.cib(file.toString(), null);
-      change(cib.child("configuration"), "configuration replaced by " + document);
+      return ScenarioInput.cib(scenario.file(), document);
     }
+    Path file = Path.of(scenario.file()).toAbsolutePath().resolveSibling(document);
+    return ScenarioInput.cib(file.toString(), null);
+  }
+
+  /** Returns the CIB of the first 'configure' step that defines a resource. */
+  Optional<Element> findDefinition(String resource) throws ScenarioException {
+    for (Scenario.Step step : scenario.steps()) {
+      for (StepAction action : step.actions()) {
+        if (action instanceof Configure a) {
+          Element cib = read(a.document());
+          if (CibQueries.isConfigured(cib, resource)) {
+            return Optional.of(cib);
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Applies an action to the configuration edit and returns a description of the change. */

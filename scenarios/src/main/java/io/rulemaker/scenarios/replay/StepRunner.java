@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.Event;
@@ -345,14 +346,24 @@ record StepRunner(
 
   private void requireConfigured(String resource) throws InapplicableStepException {
     if (!CibQueries.isConfigured(cluster.cib(), resource)) {
-      throw new InapplicableStepException(
-          "unknown resource '%s'; expected one of %s"
-              .formatted(resource, View.resources(cluster.cib()).keySet()));
+      throw unknownResource(resource);
     }
   }
 
-  private long failOperation(FailOperation a) throws InapplicableStepException {
-    requireConfigured(a.resource());
+  private InapplicableStepException unknownResource(String resource) {
+    return new InapplicableStepException(
+        "unknown resource '%s'; expected one of %s"
+            .formatted(resource, View.resources(cluster.cib()).keySet()));
+  }
+
+  private long failOperation(FailOperation a) throws InapplicableStepException, ScenarioException {
+    // The first start of a resource can fail only if the fault precedes the step that adds it.
+    Element cib =
+        CibQueries.isConfigured(cluster.cib(), a.resource())
+            ? cluster.cib()
+            : new ConfigurationSteps(cluster, scenario, happened)
+                .findDefinition(a.resource())
+                .orElseThrow(() -> unknownResource(a.resource()));
     names.requireNode(a.node());
     boolean monitor = a.task().equals("monitor");
     // By default a monitor fails once; otherwise it would keep failing until the replay ends.
@@ -361,7 +372,7 @@ record StepRunner(
     String effect = a.hangs() ? " will hang" : " will return " + a.exitCode();
     happened.accept(a.task() + " of " + a.resource() + where + effect);
     long waitMs = 0;
-    for (String id : CibQueries.primitives(cluster.cib(), a.resource())) {
+    for (String id : CibQueries.primitives(cib, a.resource())) {
       actualState()
           .arm(new AgentFault(id, a.node(), a.task(), a.exitCode(), a.hangs(), a.reason(), times));
       if (monitor) {
