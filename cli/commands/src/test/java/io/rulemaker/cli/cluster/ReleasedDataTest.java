@@ -51,7 +51,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * node.yaml}. An operator disabled fencing, added {@code db}, changed its parameter {@code fake}
  * from {@code first} to {@code second}, loaded {@code loaded.drl}, added the operator {@code alice}
  * with the {@code token}, and created the backup. {@code host.tar.gz} has the stopped member's
- * directories {@code etc} and {@code data}. Never regenerate a sample with a later release.
+ * directories {@code etc} and {@code data}. In 0.5.0, {@code loss-detection} is a property, and
+ * {@code db} came with a resource that is large enough for changes to be stored as differences.
+ * Never regenerate a sample with a later release.
  */
 class ReleasedDataTest {
   private static final Path SAMPLES = Path.of("src/test/resources/releases");
@@ -82,7 +84,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.3.0, 1", "0.4.0, 2"})
+  @CsvSource({"0.3.0, 1", "0.4.0, 2", "0.5.0, 3"})
   void opensDataDirectory(String release, int format) throws Exception {
     for (Map.Entry<String, byte[]> entry : entries(release, "host.tar.gz").entrySet()) {
       Path path = directory.resolve(entry.getKey());
@@ -105,7 +107,7 @@ class ReleasedDataTest {
 
   /** A backup has neither the history nor the private key. */
   @ParameterizedTest
-  @CsvSource({"0.3.0, 1", "0.4.0, 2"})
+  @CsvSource({"0.3.0, 1", "0.4.0, 2", "0.5.0, 2"})
   void restoresBackup(String release, int format) throws Exception {
     Map<String, byte[]> entries = entries(release, "backup.tar.gz");
     assertFormat(format, new String(entries.get("document"), UTF_8));
