@@ -178,8 +178,7 @@ class BrokerOutageTest {
     assertEquals(Set.of("a"), two.nodesOf("db"));
   }
 
-  @Test
-  void memberThatIsFencingItselfDoesNotLeadAlone() {
+  private static ScriptedCluster twoThatFenceThemselves() {
     ScriptedCluster two =
         new ScriptedCluster(
             EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
@@ -187,6 +186,35 @@ class BrokerOutageTest {
             "a",
             "b");
     two.virtual.network().useBrokers();
+    return two;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50", "30000"})
+  void memberThatHasFencedItselfFromStorageDoesNotRegainQuorum(long fencingMs) {
+    ScriptedCluster two = twoThatFenceThemselves();
+    two.virtual.fencer().disablePowerSwitching();
+    two.startAll();
+    two.settle();
+    two.run(15_000);
+    two.fencingMs = fencingMs;
+    two.performed.clear();
+
+    two.virtual
+        .network()
+        .interruptBrokers(new TreeMap<>(Map.of("a", 25_000L, "b", 25_000L)), false);
+    two.run(90_000);
+
+    assertEquals(
+        List.of("a", "b"),
+        two.fenced.stream().map(action -> action.request().target()).sorted().toList());
+    assertEquals(
+        List.of(), two.performed.stream().filter(it -> it.request().startsInstance()).toList());
+  }
+
+  @Test
+  void memberThatIsFencingItselfDoesNotLeadAlone() {
+    ScriptedCluster two = twoThatFenceThemselves();
     two.addExecutor("x");
     two.startAll();
     two.settle();
@@ -207,13 +235,7 @@ class BrokerOutageTest {
   @ParameterizedTest
   @CsvSource({"a, b, 50", "b, a, 50", "a, b, 15000", "b, a, 15000"})
   void memberThatFailsToFenceItselfContinuesAlone(String survivor, String peer, long fencingMs) {
-    ScriptedCluster two =
-        new ScriptedCluster(
-            EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
-            cib("no-quorum-policy", "suicide"),
-            "a",
-            "b");
-    two.virtual.network().useBrokers();
+    ScriptedCluster two = twoThatFenceThemselves();
     two.startAll();
     two.settle();
     two.run(15_000);

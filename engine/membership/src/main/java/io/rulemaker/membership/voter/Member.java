@@ -377,7 +377,7 @@ public final class Member implements Participant {
     QuorumCounter counter = member.quorum().counter();
     boolean before = counter.isFencingItself();
     counter.setFencingItself(counter.usesTwoNodeQuorum() && isAboutToBeFenced());
-    if (before && !counter.isFencingItself()) {
+    if (before && !counter.isFencingItself() && !member.view().isSelfFenced()) {
       state.ifLeading(Leadership::handleVoteRestored);
     }
   }
