@@ -1,6 +1,5 @@
-# The seeds of 'rulemaker try' that still fail. KnownDefect describes the keys of an entry. A release
-# may list only seeds that violate no guarantee of protocol.md, and its changelog must state their
-# effect as a known limitation.
+# The seeds of 'rulemaker try' that fail because of unresolved defects. This list must stay empty
+# in a release. KnownDefect describes the keys of an entry.
 #
 # A change of the protocol or the simulator changes the course of most runs: before you remove an
 # entry, reproduce its defect in a scripted test, and run the ranges of SimulationRunTest again.
