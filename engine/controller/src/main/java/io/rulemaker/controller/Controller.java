@@ -70,6 +70,8 @@ public final class Controller {
   /** Whether this controller replays a recording, which determines when it decides. */
   private boolean replaying;
 
+  private boolean decisionDue;
+
   private List<Trigger> lastCauses = List.of();
   private long eventsAtDecision;
 
@@ -300,6 +302,11 @@ public final class Controller {
     return step.effects();
   }
 
+  /** Returns whether a controller that replays a recording would otherwise have decided now. */
+  public boolean isDecisionDue() {
+    return decisionDue;
+  }
+
   /** Makes a decision at a point of a recording at which the leader made or attempted one. */
   public void repeatDecision(long nowMs) {
     Step step = new Step(nowMs);
@@ -432,17 +439,21 @@ public final class Controller {
   private void advance(Step step) {
     while (true) {
       transitions.all().forEach(each -> execute(each, step));
-      if (replaying || pendingDecision != null || causes.isEmpty()) {
-        return;
-      }
-      if (pauses > 0
-          || (causes.equals(Set.of(Trigger.FENCING_ABANDONED)) && transitions.isFencing())
-          || timer.isInGrace(transitions.lastDispatchMs(), decisions, step)
-          || !timer.mayDecide(settings, step)) {
+      decisionDue = mayDecide(step);
+      if (replaying || !decisionDue) {
         return;
       }
       decide(step);
     }
+  }
+
+  private boolean mayDecide(Step step) {
+    return pendingDecision == null
+        && !causes.isEmpty()
+        && pauses == 0
+        && !(causes.equals(Set.of(Trigger.FENCING_ABANDONED)) && transitions.isFencing())
+        && !timer.isInGrace(transitions.lastDispatchMs(), decisions, step)
+        && timer.mayDecide(settings, step);
   }
 
   private void execute(Transition transition, Step step) {

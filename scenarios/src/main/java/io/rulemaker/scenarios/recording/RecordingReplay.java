@@ -37,6 +37,7 @@ public final class RecordingReplay {
   private int decisions;
   private int differences;
   private int steps;
+  private int timingDifferences;
 
   /** Receives the progress of a replay. */
   public interface Listener {
@@ -50,8 +51,14 @@ public final class RecordingReplay {
     void decided(long atMs, Recording.Decided then, DecisionDifference difference);
   }
 
-  /** The result of a replay. */
-  public record Result(int segments, int steps, int decisions, int differences) {
+  /**
+   * The result of a replay.
+   *
+   * @param timingDifferences how often this release would have decided where the leader did not, or
+   *     the reverse; 0 if the leader ran this release and only built-in control rules
+   */
+  public record Result(
+      int segments, int steps, int decisions, int differences, int timingDifferences) {
     /** Returns whether all recomputed decisions matched the recording. */
     public boolean same() {
       return differences == 0;
@@ -86,7 +93,7 @@ public final class RecordingReplay {
         throw reader.corrupt("cannot recompute this step: " + why, e);
       }
     }
-    return new Result(segments, steps, decisions, differences);
+    return new Result(segments, steps, decisions, differences, timingDifferences);
   }
 
   private void begin(SegmentBegun beginning) {
@@ -112,12 +119,12 @@ public final class RecordingReplay {
     }
     controller.step(step.events(), atMs);
     recorded.addAll(step.decisions());
-    while (!recorded.isEmpty()) {
+    int attempts = recorded.size() + (step.ending() == Ending.COMPLETED ? 0 : 1);
+    for (int i = 0; i < attempts; i++) {
+      timingDifferences += controller.isDecisionDue() ? 0 : 1;
       controller.repeatDecision(atMs);
     }
-    if (step.ending() != Ending.COMPLETED) {
-      controller.repeatDecision(atMs);
-    }
+    timingDifferences += controller.isDecisionDue() ? 1 : 0;
     if (step.ending() == Ending.DECISION_FAILED) {
       controller.undecided();
     }

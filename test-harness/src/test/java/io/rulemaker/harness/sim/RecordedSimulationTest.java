@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Records simulated clusters under faults, and verifies that replaying each recording produces the
- * same decisions.
+ * same decisions in the same steps.
  */
 @Tag("system")
 class RecordedSimulationTest {
@@ -84,6 +84,7 @@ class RecordedSimulationTest {
       segments += result.segments();
       events += result.steps();
       assertEquals(List.of(), differences, "seed " + seed);
+      assertEquals(0, result.timingDifferences(), "seed " + seed);
       assertTrue(result.same());
     }
   }
