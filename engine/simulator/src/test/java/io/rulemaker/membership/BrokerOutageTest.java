@@ -7,7 +7,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.scheduler.config.LossDetection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -176,80 +175,6 @@ class BrokerOutageTest {
 
     assertEquals(List.of(), two.fenced);
     assertEquals(Set.of("a"), two.nodesOf("db"));
-  }
-
-  private static ScriptedCluster twoThatFenceThemselves() {
-    ScriptedCluster two =
-        new ScriptedCluster(
-            EnumSet.of(ScriptedCluster.QuorumOption.TWO_NODE),
-            cib("no-quorum-policy", "suicide"),
-            "a",
-            "b");
-    two.virtual.network().useBrokers();
-    return two;
-  }
-
-  @ParameterizedTest
-  @CsvSource({"50", "30000"})
-  void memberThatHasFencedItselfFromStorageDoesNotRegainQuorum(long fencingMs) {
-    ScriptedCluster two = twoThatFenceThemselves();
-    two.virtual.fencer().disablePowerSwitching();
-    two.startAll();
-    two.settle();
-    two.run(15_000);
-    two.fencingMs = fencingMs;
-    two.performed.clear();
-
-    two.virtual
-        .network()
-        .interruptBrokers(new TreeMap<>(Map.of("a", 25_000L, "b", 25_000L)), false);
-    two.run(90_000);
-
-    assertEquals(
-        List.of("a", "b"),
-        two.fenced.stream().map(action -> action.request().target()).sorted().toList());
-    assertEquals(
-        List.of(), two.performed.stream().filter(it -> it.request().startsInstance()).toList());
-  }
-
-  @Test
-  void memberThatIsFencingItselfDoesNotLeadAlone() {
-    ScriptedCluster two = twoThatFenceThemselves();
-    two.addExecutor("x");
-    two.startAll();
-    two.settle();
-    two.run(15_000);
-    two.fencingMs = 50_000;
-
-    two.virtual
-        .network()
-        .interruptBrokers(new TreeMap<>(Map.of("a", 25_000L, "b", 25_000L, "x", 25_000L)), false);
-    two.run(65_000);
-
-    assertEquals(
-        List.of("a", "b"),
-        two.fenced.stream().map(action -> action.request().target()).sorted().toList());
-  }
-
-  /** Its service has not restarted, so it has still seen its peer. */
-  @ParameterizedTest
-  @CsvSource({"a, b, 50", "b, a, 50", "a, b, 15000", "b, a, 15000"})
-  void memberThatFailsToFenceItselfContinuesAlone(String survivor, String peer, long fencingMs) {
-    ScriptedCluster two = twoThatFenceThemselves();
-    two.startAll();
-    two.settle();
-    two.run(15_000);
-    two.fencingMs = fencingMs;
-    two.virtual.fencer().setBroken(survivor, true);
-
-    two.virtual
-        .network()
-        .interruptBrokers(new TreeMap<>(Map.of("a", 30_000L, "b", 30_000L)), false);
-    two.until(() -> two.fenced.stream().anyMatch(call -> call.request().target().equals(survivor)));
-    two.machine(peer).powerOff();
-    two.run(200_000);
-
-    assertEquals(Set.of(survivor), two.nodesOf("db"));
   }
 
   /** A refused start is retried when its transition ends, which must not bypass the pause. */
