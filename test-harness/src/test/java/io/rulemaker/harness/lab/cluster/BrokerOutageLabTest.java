@@ -8,10 +8,13 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.node.archive.ArchiveReader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the loss of real Kafka brokers interrupts no service. */
 @Tag("long")
@@ -139,6 +142,23 @@ class BrokerOutageLabTest {
         stack.brokers().restart();
         Lab.pause(10_000);
       }
+    }
+  }
+
+  @Test
+  void reportContainsTheLocalHostDuringAnOutage(@TempDir Path directory) throws Exception {
+    RulemakerStack stack = new RulemakerStack(ChildJvm.testClassPath(), 1);
+    try (LiveCluster cluster = LiveCluster.start("kreport", stack, LabPlan.numbered(3), DUMMY)) {
+      cluster.settle();
+      stack.brokers().kill(1);
+      Lab.pause(AFTERMATH_MS);
+
+      Path archive = directory.resolve("report.tar.gz");
+      cluster.command("node1", "report", archive.toString());
+
+      List<String> files = new ArrayList<>();
+      ArchiveReader.read(archive, (name, size, changedMs, content) -> files.add(name));
+      assertTrue(files.stream().anyMatch(name -> name.endsWith("/node1/cib.xml")), files::toString);
     }
   }
 
