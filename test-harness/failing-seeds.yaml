@@ -7,6 +7,6 @@
 - defect: >-
     A node is fenced while a live migration to it runs, and migrate_to then succeeds. The instance
     may have arrived after a reboot, so the node is fenced again, even if it is still off.
-  violation: 'fenced n3 again without a new failure'
+  violation: 'fenced n[13] again without a new failure'
   seeds:
-    faults: [2199789]
+    faults: [2199789, 2215499]
