@@ -160,7 +160,7 @@
 - name: delayed-start-overtaken
   safeguard: No probe or stop overtakes an activation that waits for its start-delay.
   section: action-dispatch
-  test: io.rulemaker.membership.HealthyQuorumTest#lateFencingConfirmationDoesNotDuplicateADelayedStart
+  test: io.rulemaker.membership.HealthyQuorumTest#probeAfterRejoinDoesNotDuplicateADelayedStart
   edits:
     - class: io.rulemaker.agents.ResourceQueue
       find: 'if (entry.action.request().type().isActivating())'

@@ -296,6 +296,35 @@ class HealthyQuorumTest {
     assertEquals(Set.of("n3"), cluster.actualState().nodesOf("db"));
   }
 
+  /** The executor rejoins in the same term, and is probed while its start is still waiting. */
+  @Test
+  void probeAfterRejoinDoesNotDuplicateADelayedStart() throws Exception {
+    executors = List.of("x1");
+    start(
+        3,
+        DEVICE
+            + DB_ON_N2
+            + """
+            primitive app Dummy op start interval=0 start-delay=60s
+            location edge app 100: x1
+            location second app 50: n3
+            """);
+    cluster.fencer().setBroken("x1", true);
+    cluster.network().isolate("x1");
+    cluster.pass(10_000);
+    Element banned = cluster.leader().state().cib().child("configuration").copy();
+    banned.child("constraints").child("rsc_location", "id", "edge").set("score", "-INFINITY");
+    cluster
+        .leader()
+        .service()
+        .ask(new Command.ChangeConfiguration(null, banned, "t", "test"), reply -> {});
+    cluster.network().reconnect("x1");
+    cluster.pass(240_000);
+
+    assertEquals(List.of(), cluster.actualState().drainViolations());
+    assertEquals(Set.of("n3"), cluster.actualState().nodesOf("app"));
+  }
+
   @Test
   void replacesLeaderThatCannotCommitBecauseItsDiskFails() throws Exception {
     start(3, DEVICE + DB_ON_N2);
