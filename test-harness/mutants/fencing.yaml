@@ -68,7 +68,7 @@
   safeguard: >-
     The result of a fencing applies to the targeted instance, never to one that started later.
   section: fencing
-  test: io.rulemaker.membership.HealthyQuorumTest#doesNotApplyLateFencingConfirmationToRebootedExecutor
+  test: io.rulemaker.membership.HealthyQuorumTest#doesNotApplyInheritedFencingConfirmationToRebootedMember
   edits:
     - class: io.rulemaker.membership.leader.FencingHandler
       find: '!fencing.hasTargetRestarted()'

@@ -271,6 +271,28 @@ class HealthyQuorumTest {
     assertEquals(List.of(), cluster.actualState().drainViolations());
   }
 
+  /** The fencer is isolated meanwhile, so the next leader admits the target before the result. */
+  @Test
+  void doesNotApplyInheritedFencingConfirmationToRebootedMember() throws Exception {
+    start(5, DEVICE + DB_ON_N2);
+    cluster.fencer().setBroken("n1", true);
+    cluster.fencer().setConfirmDelay(50_000);
+    cluster.leader().service().ask(new Command.FenceNow("n2", "reboot"), reply -> {});
+    cluster.pass(3_100);
+    cluster.fencer().setConfirmDelay(0);
+    cluster.network().isolate("n1");
+    cluster.pass(15_000);
+    cluster.boot(cluster.machine("n2"));
+    cluster.pass(15_000);
+    SimulatedService rebooted = cluster.machine("n2").service();
+    cluster.network().reconnect("n1");
+    cluster.pass(120_000);
+
+    assertTrue(rebooted.responds(), "the rebooted instance was treated as fenced");
+    assertEquals(List.of(), cluster.actualState().drainViolations());
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
+  }
+
   /** The confirmation causes a probe, which must not release the start that is still waiting. */
   @Test
   void lateFencingConfirmationDoesNotDuplicateADelayedStart() throws Exception {
