@@ -192,6 +192,7 @@
 - name: unanswered-call-forgotten
   safeguard: A rebooted node stays out after a call of its device has timed out.
   section: fencing
+  test: io.rulemaker.membership.RebootDuringFencingTest#rebootedMemberRunsNothingUntilTimedOutCallHasActed
   edits:
     - class: io.rulemaker.membership.fencing.FencingCoordinator
       find: 'if (event.result().unanswered())'

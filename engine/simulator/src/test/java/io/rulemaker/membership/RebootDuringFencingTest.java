@@ -64,6 +64,23 @@ class RebootDuringFencingTest {
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
   }
 
+  /** The agent is killed after 60 s, but the device still acts. */
+  @Test
+  void rebootedMemberRunsNothingUntilTimedOutCallHasActed() {
+    start();
+    setDelays(110, 0);
+    cluster.machine("c").powerOff();
+    cluster.run(20_000);
+    setDelays(0, 0);
+
+    cluster.machine("c").start();
+    cluster.until(() -> !cluster.machine("c").up() || cluster.nodesOf("db").contains("c"));
+
+    assertFalse(cluster.nodesOf("db").contains("c"), "db started before the device had acted");
+    runWithReboots("c", 5);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
   @Test
   void fencedMemberStaysOutUntilNoOtherNodeIsBeingFenced() {
     cluster.addExecutor("x");
