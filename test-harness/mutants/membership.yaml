@@ -156,6 +156,7 @@
 - name: initial-list-not-committed
   safeguard: The member list from node.yaml is committed before it is first changed.
   section: membership-changes
+  test: io.rulemaker.membership.MemberListTest#initialListIsStoredBeforeAChangeThatWaitedForFencing
   edits:
     - class: io.rulemaker.membership.leader.replication.Replication
       find: '!committed.metadata().hasStoredMembers() && isValid(how)'

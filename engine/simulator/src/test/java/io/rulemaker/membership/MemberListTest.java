@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,6 +70,33 @@ class MemberListTest {
 
     assertEquals("a", a.state().leader());
     assertTrue(a.state().quorate(), cluster::describe);
+  }
+
+  /** The first leader is lost before it has replicated anything, so the next one has no list. */
+  @Test
+  void initialListIsStoredBeforeAChangeThatWaitedForFencing() {
+    ScriptedCluster two =
+        new ScriptedCluster(
+            Set.of(ScriptedCluster.QuorumOption.TWO_NODE), ScriptedCluster.cib(true), "a", "b");
+    Machine survivor = two.machine("b");
+    two.fencingMs = 10_000;
+    two.virtual.network().delivery().losesAll(MemberMessage.Replicate.class);
+    two.startAll();
+    two.until(() -> two.machine("a").state().quorate());
+    two.run(400);
+    two.machine("a").powerOff();
+    two.virtual.network().delivery().delivers(MemberMessage.Replicate.class);
+    two.until(() -> !two.fenced.isEmpty());
+    assertFalse(hasStored(survivor, "b"));
+
+    survivor.ask(add("c"));
+    for (int ms = 0; ms < 60_000 && !hasStored(survivor, "b"); ms++) {
+      two.run(1);
+    }
+
+    assertTrue(hasStored(survivor, "b"));
+    assertFalse(hasStored(survivor, "c"));
+    two.until(() -> hasStored(survivor, "c"));
   }
 
   @Test
