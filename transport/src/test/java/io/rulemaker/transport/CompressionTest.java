@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class CompressionTest {
     return compressed.toByteArray();
   }
 
+  @Tag("system")
   @ParameterizedTest
   @EnumSource(names = {"MESSAGE", "EXECUTOR_MESSAGE"})
   @Timeout(60)

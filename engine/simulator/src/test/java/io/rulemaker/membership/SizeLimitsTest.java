@@ -12,6 +12,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.membership.configuration.SizeLimits;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,7 @@ class SizeLimitsTest {
         cluster, new Command.SubmitEvent(new Event.AttributeChanged("a", name, value, false)));
   }
 
+  @Tag("system")
   @Test
   void attributesAtTheirLimitCanBeUpdatedButNotAdded() {
     ScriptedCluster cluster = ScriptedCluster.three(false);

@@ -44,6 +44,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -282,6 +283,7 @@ class WitnessServerTest {
     }
   }
 
+  @Tag("system")
   @Test
   void servesAllMembersAgainAfterConnectedMemberIsEnrolled() throws Exception {
     try (VoteClient a = new VoteClient("one", "a")) {

@@ -85,6 +85,7 @@ class SetupCommandTest {
     }
   }
 
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(strings = {"s1 s2 s3", "s3 s2 s1"})
   void createsOneClusterInAnyOrder(String order) throws Exception {
@@ -130,6 +131,7 @@ class SetupCommandTest {
     assertBlank(wiped);
   }
 
+  @Tag("system")
   @Test
   void invitationBringsBackWipedHost() throws Exception {
     create();
@@ -142,6 +144,7 @@ class SetupCommandTest {
     assertFalse(host("s1").cluster("setup " + THREE + " --json --secret-file=" + secret).changed());
   }
 
+  @Tag("system")
   @Test
   void hostWithRemainsOfClusterIsNotBlank() throws IOException {
     create();
@@ -178,6 +181,7 @@ class SetupCommandTest {
     assertBlank("s3");
   }
 
+  @Tag("system")
   @Test
   void removedHostIsReportedAndNotAwaited() throws IOException {
     create();
@@ -191,6 +195,7 @@ class SetupCommandTest {
     setup("s3", THREE).fails(ExitCodes.DENIED, "This host was removed");
   }
 
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(strings = {"s3#2-=", "s3#3=", "s4#3="})
   void hostRecognizesItsRemovalInTheStoredMembers(String third) throws CommandFailure {
@@ -202,6 +207,7 @@ class SetupCommandTest {
     setup("s3", THREE).fails(ExitCodes.DENIED, "This host was removed");
   }
 
+  @Tag("system")
   @Test
   void enrollmentByOutdatedMemberDoesNotUndoRemoval() throws IOException {
     create();
@@ -263,6 +269,7 @@ class SetupCommandTest {
     assertEquals(id, host("s1").key().cluster());
   }
 
+  @Tag("system")
   @Test
   void rejectsSettingsThatContradictTheCluster() {
     create();
