@@ -90,6 +90,7 @@ final class JGroupsStack {
                 grace,
                 discovery(peers),
                 new AdaptiveMerge(MERGE_INTERVAL_MS, MERGE_RESPONSE_TIMEOUT_MS, members),
+                new RestartMergeFilter(),
                 new NAKACK4().logDiscardMessages(false).setXmitInterval(RETRANSMIT_INTERVAL_MS),
                 new UNICAST4().capacity(MAX_IN_FLIGHT_MESSAGES),
                 new GMS()

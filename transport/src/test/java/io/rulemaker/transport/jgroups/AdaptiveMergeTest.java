@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests merge announcements. Unless a test specifies otherwise, there are two configured members
@@ -57,6 +59,8 @@ class AdaptiveMergeTest {
   private final TestStacks stacks = new TestStacks();
   private final AtomicInteger probes = new AtomicInteger();
   private final Gate newcomer = new Gate();
+  private final List<InetSocketAddress> addresses = new ArrayList<>();
+  private NodeIdentity key;
 
   /** A protocol layer that counts discovery and merge messages and can isolate its node. */
   private final class Gate extends Protocol {
@@ -82,6 +86,16 @@ class AdaptiveMergeTest {
       if (!isolated) {
         up_prot.up(batch);
       }
+    }
+  }
+
+  /** Discards the failure detector's reports, which it repeats. */
+  private static final class DelayedExclusion extends Protocol {
+    volatile boolean delayed = true;
+
+    @Override
+    public Object up(Event event) {
+      return delayed && event.getType() == Event.SUSPECT ? null : up_prot.up(event);
     }
   }
 
@@ -174,6 +188,48 @@ class AdaptiveMergeTest {
   }
 
   /**
+   * If the other members stall, the discovery of a restarted node times out, so it starts in its
+   * own view while theirs still lists its previous instance.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void restartedNodeThatMissedDiscoveryMergesLastWithoutSplittingTheOthers(int seniority)
+      throws Exception {
+    start(3, 3);
+    // With this timeout, only the new instance can end the previous one.
+    nodes.forEach(node -> JGroupsStack.setLossDetection(node, 2 * (int) TIMEOUT_MS));
+    await("a common view", this::haveCommonView);
+    List<Address> survivors = new ArrayList<>(nodes.get(0).getView().getMembers());
+    int index = indexOf(survivors.remove(seniority));
+    List<List<Address>> views = new CopyOnWriteArrayList<>();
+    JChannel survivor = nodes.get(indexOf(survivors.get(0)));
+    survivor.setReceiver(
+        new Receiver() {
+          @Override
+          public void viewAccepted(View view) {
+            views.add(view.getMembers());
+          }
+        });
+    DelayedExclusion exclusion = new DelayedExclusion();
+    survivor.getProtocolStack().insertProtocol(exclusion, ProtocolStack.Position.BELOW, GMS.class);
+
+    JChannel previous = nodes.get(index);
+    protocol(previous.getAddress(), Gate.class).isolated = true;
+    JGroupsStack.setLossDetection(previous, LOSS_DETECTION_MS);
+    previous.close();
+    Gate gate = new Gate();
+    gate.isolated = true;
+    nodes.set(index, connect(index, 3, gate));
+    gate.isolated = false;
+    Thread.sleep(WATCH_MS); // Long enough for the views to be collected for a merge.
+    exclusion.delayed = false;
+
+    await("the merge", () -> haveCommonView() && views.contains(survivor.getView().getMembers()));
+    List<Address> merged = List.of(survivors.get(0), survivors.get(1), nodes.get(index).address());
+    assertEquals(List.of(survivors, merged), views.stream().distinct().toList());
+  }
+
+  /**
    * Asks the members to merge the views that they had before they met. JGroups ignores the request
    * while another merge is running.
    */
@@ -224,9 +280,11 @@ class AdaptiveMergeTest {
   }
 
   private <T extends Protocol> T protocol(Address member, Class<T> type) {
-    JChannel node =
-        nodes.stream().filter(each -> each.getAddress().equals(member)).findFirst().orElseThrow();
-    return node.getProtocolStack().findProtocol(type);
+    return nodes.get(indexOf(member)).getProtocolStack().findProtocol(type);
+  }
+
+  private int indexOf(Address member) {
+    return nodes.stream().map(JChannel::getAddress).toList().indexOf(member);
   }
 
   private void start() throws Exception {
@@ -235,27 +293,26 @@ class AdaptiveMergeTest {
 
   /** Starts nodes, of which the first {@code configured} are in the member list. */
   private void start(int running, int configured) throws Exception {
-    NodeIdentity key = new TestKeys(dir).identity("a");
-    List<InetSocketAddress> addresses = new ArrayList<>();
+    key = new TestKeys(dir).identity("a");
     for (List<String> text : Loopback.free(Math.max(running, configured), 1)) {
       addresses.addAll(Addresses.parse("address", text));
     }
     for (int i = 0; i < running; i++) {
-      JChannel channel =
-          stacks.channel(
-              "n" + i,
-              addresses.get(i),
-              addresses.subList(0, configured),
-              IntStream.range(0, configured).mapToObj(n -> "n" + n).collect(Collectors.toSet()),
-              key,
-              LOSS_DETECTION_MS);
-      channel
-          .getProtocolStack()
-          .insertProtocol(
-              i == 2 ? newcomer : new Gate(), ProtocolStack.Position.ABOVE, FanOut.class);
-      nodes.add(channel);
-      channel.connect("apart");
+      nodes.add(connect(i, configured, i == 2 ? newcomer : new Gate()));
     }
+  }
+
+  private JChannel connect(int index, int configured, Gate gate) throws Exception {
+    JChannel channel =
+        stacks.channel(
+            "n" + index,
+            addresses.get(index),
+            addresses.subList(0, configured),
+            IntStream.range(0, configured).mapToObj(n -> "n" + n).collect(Collectors.toSet()),
+            key,
+            LOSS_DETECTION_MS);
+    channel.getProtocolStack().insertProtocol(gate, ProtocolStack.Position.ABOVE, FanOut.class);
+    return channel.connect("apart");
   }
 
   private List<Integer> sizes() {
