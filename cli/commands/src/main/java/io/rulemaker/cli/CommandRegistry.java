@@ -25,12 +25,13 @@ import io.rulemaker.cli.live.StatusCommand;
 import io.rulemaker.cli.live.TicketCommand;
 import io.rulemaker.cli.node.NodeServiceCommands;
 import io.rulemaker.cli.node.WitnessCommand;
-import java.lang.reflect.Method;
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
@@ -156,14 +157,18 @@ final class CommandRegistry {
     List<Class<?>> classes = classes(name);
     CommandLine command = new CommandLine(classes.get(0), factory);
     if (!classes.get(0).getAnnotation(Command.class).addMethodSubcommands()) {
-      Optional<Method> requested =
-          classes.stream()
-              .flatMap(part -> CommandLine.getCommandMethods(part, null).stream())
-              .filter(method -> method.getAnnotation(Command.class).name().equals(subcommand))
+      List<Class<?>> nested = name.equals("cluster") ? ClusterCommand.SUBCOMMANDS : List.of();
+      Optional<AnnotatedElement> requested =
+          Stream.<AnnotatedElement>concat(
+                  nested.stream(),
+                  classes.stream()
+                      .flatMap(part -> CommandLine.getCommandMethods(part, null).stream()))
+              .filter(each -> each.getAnnotation(Command.class).name().equals(subcommand))
               .findFirst();
       if (requested.isPresent()) {
         return command.addSubcommand(new CommandLine(requested.get(), factory));
       }
+      nested.forEach(type -> command.addSubcommand(new CommandLine(type, factory)));
       CommandLine.getCommandMethods(classes.get(0), null)
           .forEach(method -> command.addSubcommand(new CommandLine(method, factory)));
     }

@@ -13,7 +13,15 @@ import picocli.CommandLine;
 
 class CommandRegistryTest {
   @ParameterizedTest
-  @CsvSource({"resource, param", "resource, cleanup", "node, standby"})
+  @CsvSource({
+    "resource, param",
+    "resource, cleanup",
+    "node, standby",
+    "cluster, init",
+    "cluster, user",
+    "cluster, recover",
+    "configure, show"
+  })
   void createsOnlyTheRequestedSubcommandWithItsUsualHelp(String group, String name) {
     Map<String, CommandLine> created = subcommands(group, name);
 

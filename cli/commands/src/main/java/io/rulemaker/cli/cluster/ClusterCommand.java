@@ -43,23 +43,7 @@ import picocli.CommandLine.Option;
 /** Commands that create a cluster and manage its members, users and backups. */
 @Command(
     name = "cluster",
-    subcommands = {
-      InitCommand.class,
-      InviteCommand.class,
-      JoinCommand.class,
-      SetupCommand.class,
-      LinksCommand.class,
-      WatchdogCommand.class,
-      UpgradeCommand.class,
-      AdoptCommand.class,
-      BackupCommand.class,
-      RestoreCommand.class,
-      ClusterWitnessCommand.class,
-      KeysCommand.class,
-      ClusterConsoleCommand.class,
-      ClusterUserCommand.class,
-      CertificateCommand.class
-    },
+    addMethodSubcommands = false,
     description = {
       "Create a cluster, and manage its members, users and backups. To create one:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2",
@@ -83,6 +67,25 @@ import picocli.CommandLine.Option;
       "124:some hosts did not join, stop or replace their keys in time"
     })
 public final class ClusterCommand {
+  /** The subcommands that are classes. They are not in the annotation, which would load all. */
+  public static final List<Class<?>> SUBCOMMANDS =
+      List.of(
+          InitCommand.class,
+          InviteCommand.class,
+          JoinCommand.class,
+          SetupCommand.class,
+          LinksCommand.class,
+          WatchdogCommand.class,
+          UpgradeCommand.class,
+          AdoptCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class,
+          ClusterWitnessCommand.class,
+          KeysCommand.class,
+          ClusterConsoleCommand.class,
+          ClusterUserCommand.class,
+          CertificateCommand.class);
+
   @Mixin private NodeConfigOption nodeConfig;
 
   /** Generates the key of a new cluster's first member, and stores its initial CIB. */

@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
 /** Commands that operate on the whole configuration. */
 @Command(
     name = "configure",
+    addMethodSubcommands = false,
     description = "Show and change the configuration, as XML or in crmsh syntax.")
 public final class ConfigureCommand extends ClusterChangeCommand {
 
