@@ -6,6 +6,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,10 +158,14 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   public Set<String> names(State state) {
-    return all.entrySet().stream()
-        .filter(entry -> entry.getValue().state() == state)
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
+    Set<String> names = new HashSet<>();
+    all.forEach(
+        (name, entry) -> {
+          if (entry.state() == state) {
+            names.add(name);
+          }
+        });
+    return names;
   }
 
   public Map<String, List<String>> addresses() {
@@ -273,7 +278,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    * suspended from the moment a third member becomes a voter until the list is back to two members.
    */
   public boolean isTwoNodeQuorum() {
-    return twoNode && all.size() - names(State.NEW).size() <= 2;
+    return twoNode && (all.size() <= 2 || all.size() - names(State.NEW).size() <= 2);
   }
 
   /** Returns whether two-node quorum will apply once the pending removals are complete. */

@@ -86,7 +86,9 @@ public record QuorumOptions(
 
   /** Sums the votes of the given voters. */
   public int votesOf(Collection<String> voters) {
-    return voters.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
+    return votes.isEmpty()
+        ? voters.size()
+        : voters.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
   }
 
   /** Returns the voter whose half wins an even split; empty if there is none. */

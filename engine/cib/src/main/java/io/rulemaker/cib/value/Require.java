@@ -112,8 +112,11 @@ public final class Require {
 
   /** Returns an immutable copy of a list. Throws if the list or any entry is null. */
   public static <T> List<T> all(List<T> values, String field) {
-    String entry = "an entry of " + field;
-    present(values, field).forEach(value -> present(value, entry));
+    for (T value : present(values, field)) {
+      if (value == null) { // Names the field only on failure.
+        present(value, "an entry of " + field);
+      }
+    }
     return List.copyOf(values);
   }
 
@@ -125,8 +128,10 @@ public final class Require {
   /** Returns an immutable copy of a map. Throws if the map or any key or value is null. */
   public static <V> Map<String, V> all(Map<String, V> values, String field) {
     for (Map.Entry<String, V> entry : present(values, field).entrySet()) {
-      present(entry.getKey(), "a name in " + field);
-      present(entry.getValue(), "'" + entry.getKey() + "' of " + field);
+      if (entry.getKey() == null || entry.getValue() == null) { // Names the field only on failure.
+        present(entry.getKey(), "a name in " + field);
+        present(entry.getValue(), "'" + entry.getKey() + "' of " + field);
+      }
     }
     return Map.copyOf(values);
   }

@@ -7,6 +7,7 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.NodeRecord;
 import io.rulemaker.membership.NodeRecords;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.stream.Stream;
 
 /** The newest configuration that a leader has committed or inherited. */
@@ -15,6 +16,7 @@ public final class CommittedCib {
   private MemberDocument document;
   private ClusterMetadata metadata;
   private ClusterMetadata proposed;
+  private PolicyRecord policies;
 
   public CommittedCib(MemberDocument inherited, MemberSettings settings) {
     this.settings = settings;
@@ -25,6 +27,7 @@ public final class CommittedCib {
     document = committed;
     metadata = ClusterMetadata.read(committed.requireCib(), settings);
     proposed = metadata;
+    policies = PolicyRecord.of(committed.requireCib());
   }
 
   public MemberDocument document() {
@@ -55,6 +58,10 @@ public final class CommittedCib {
   /** Returns the metadata of the change that is being replicated, or else the committed one. */
   public ClusterMetadata proposed() {
     return proposed;
+  }
+
+  public PolicyRecord policies() {
+    return policies;
   }
 
   public NodeRecords nodes() {

@@ -158,8 +158,9 @@ public final class Cluster {
     this.cib = cib;
     this.document = new CibDocument(cib);
     this.now = now;
-    this.zone = LocalTime.zone(document).orElseGet(ZoneId::systemDefault);
-    this.dateZone = LocalTime.zone(document).orElse(ZoneOffset.UTC);
+    Optional<ZoneId> configured = LocalTime.zone(document);
+    this.zone = configured.orElseGet(ZoneId::systemDefault);
+    this.dateZone = configured.orElse(ZoneOffset.UTC);
     this.policies = policies.withOverrideListener(this::recordOverride);
     this.placementRecorder = recorder;
     this.sanitizedInput = sanitizedInput;

@@ -15,7 +15,6 @@ import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +83,7 @@ final class LeaderRecords {
   /** Returns whether the committed CIB contains the current version of every record. */
   boolean areCommitted() {
     return current(tickets).equals(committed.metadata())
-        && policies.known().equals(PolicyRecord.of(committed.cib()));
+        && policies.known().equals(committed.policies());
   }
 
   /**
