@@ -9,6 +9,10 @@
   <artifactId>rulemaker-scenarios</artifactId>
   <name>Rulemaker scenarios</name>
 
+  <properties>
+    <test.processes>2</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
