@@ -49,6 +49,8 @@
     <test.processes>1</test.processes>
     <!-- The number for modules whose system tests mostly wait for other processes. -->
     <test.waiting.processes>2</test.waiting.processes>
+    <!-- The order that starts the slowest classes first, so that all JVMs finish together. -->
+    <test.order>reversealphabetical</test.order>
     <!-- Most test JVMs are too short-lived for the optimizing compiler (4) to repay its CPU time. -->
     <test.jit.level>1</test.jit.level>
     <!-- Options for the test JVMs that depend on the machine; see ./check. -->
@@ -455,8 +457,7 @@
               jazzer.disabled_hooks=com.code_intelligence.jazzer.sanitizers.XPathInjection:com.code_intelligence.jazzer.sanitizers.RegexInjection
             </configurationParameters>
           </properties>
-          <!-- This order happens to start the slowest classes first. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
         </configuration>
       </plugin>
       <plugin>

@@ -11,6 +11,7 @@
 
   <properties>
     <test.processes>2</test.processes>
+    <test.order>alphabetical</test.order>
   </properties>
 
   <dependencies>
