@@ -189,6 +189,15 @@
       find: 'return running.stream()'
       replace: 'return false && running.stream()'
 
+- name: unfencing-overtakes-unanswered-call
+  safeguard: An unfencing waits while a fencing without an answer may still take effect.
+  section: fencing
+  test: io.rulemaker.membership.LateStorageFencingTest#afterTheCallsOfAllFencersHaveTimedOut
+  edits:
+    - class: io.rulemaker.membership.fencing.FencingCoordinator
+      find: '|| unanswered.mayAct(node, self.nowMs())'
+      replace: ''
+
 - name: unanswered-call-forgotten
   safeguard: A rebooted node stays out after a call of its device has timed out.
   section: fencing

@@ -62,7 +62,7 @@ public final class FencingCoordinator {
     this.history = new FencingHistory(self, disk, before);
     this.quarantine = new Quarantine(self.tables());
     this.unanswered = new UnansweredCalls(self.tables());
-    this.inherited = new InheritedCalls(disk);
+    this.inherited = new InheritedCalls(self, disk, before);
     self.tables().addForTerm(lastFailed.keySet());
     inherited.replace(self.name(), localActions.fenceCalls());
     this.rebooted =
@@ -424,6 +424,8 @@ public final class FencingCoordinator {
   /** Returns whether a device may still cut a node off, even if that has since been rebooted. */
   public boolean mayTakeEffect(String node) {
     return inherited.fences(node)
+        || inherited.isAbandoned(node)
+        || unanswered.mayAct(node, self.nowMs())
         || running.stream()
             .filter(each -> each.target().equals(node) && !each.request().unfences())
             .filter(each -> each.failure == null)

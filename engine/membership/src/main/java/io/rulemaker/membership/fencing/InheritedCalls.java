@@ -1,8 +1,12 @@
 package io.rulemaker.membership.fencing;
 
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.membership.FenceCall;
+import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +21,26 @@ import java.util.function.Predicate;
  * leader neither repeats a fencing nor admits a host that is about to be powered off.
  */
 public final class InheritedCalls {
+  private final LocalNode self;
   private final Disk disk;
   private final Map<String, List<FenceCall>> byFencer = new HashMap<>();
 
-  InheritedCalls(Disk disk) {
+  /** Until when a fencing that nobody will report may still take effect, by target; monotonic. */
+  private final Map<String, Long> abandonedUntilMs = new HashMap<>();
+
+  /** Creates the list, with the calls that timed out according to the earlier leaders' history. */
+  InheritedCalls(LocalNode self, Disk disk, List<Fencing> history) {
+    this.self = self;
     this.disk = disk;
+    self.tables().addForTerm(abandonedUntilMs.keySet());
+    for (Fencing earlier : history) {
+      if (earlier.overdue()
+          && earlier.outcome().equals("failed")
+          && !earlier.action().equals("on")) {
+        long timeoutMs = Durations.intervalMs(self.options(disk.cib()).options().fencingTimeout);
+        abandon(earlier.target(), timeoutMs - Math.max(0, self.wallMs() - earlier.atMs()));
+      }
+    }
   }
 
   /** Records the calls of a member that has joined, in place of any earlier ones. */
@@ -32,14 +51,32 @@ public final class InheritedCalls {
   /** Ends the call to which a result belongs, if there is one. */
   public void finish(String fencer, FencingFinished result) {
     List<FenceCall> calls = byFencer.get(fencer);
-    if (calls != null) {
-      calls.removeIf(call -> Objects.equals(call.action().key(), result.key()));
+    if (calls != null
+        && calls.removeIf(call -> Objects.equals(call.action().key(), result.key()))
+        && result.result().unanswered()
+        && !result.request().unfences()) {
+      abandon(result.request().target(), result.request().timeoutMs());
     }
   }
 
   /** Forgets the calls of a lost member, which can no longer report them. */
   void forget(String fencer) {
+    for (FenceCall call : byFencer.getOrDefault(fencer, List.of())) {
+      FencingRequest request = call.action().request();
+      if (!request.unfences()) {
+        abandon(request.target(), 2 * request.timeoutMs()); // The call may just have begun.
+      }
+    }
     byFencer.remove(fencer);
+  }
+
+  private void abandon(String target, long remainingMs) {
+    abandonedUntilMs.merge(target, self.nowMs() + remainingMs, Math::max);
+  }
+
+  /** Returns whether a device may still act on a node, although nobody will report it. */
+  boolean isAbandoned(String node) {
+    return self.nowMs() < abandonedUntilMs.getOrDefault(node, Long.MIN_VALUE);
   }
 
   boolean isIdle() {

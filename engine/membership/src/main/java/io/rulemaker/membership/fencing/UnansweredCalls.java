@@ -79,6 +79,11 @@ final class UnansweredCalls {
     return find(node).filter(it -> nowMs < it.untilMs && !instance.equals(it.instance)).isPresent();
   }
 
+  /** Returns whether an unanswered call may still act on a node, whichever instance runs there. */
+  boolean mayAct(String node, long nowMs) {
+    return find(node).filter(target -> nowMs < target.untilMs).isPresent();
+  }
+
   /** Returns whether a node has been back between two calls without an answer. */
   boolean isRepeated(String node) {
     return find(node).filter(target -> target.doublings > 0).isPresent();
