@@ -198,6 +198,15 @@
       find: '|| unanswered.mayAct(node, self.nowMs())'
       replace: ''
 
+- name: minority-ends-its-fencing-delay
+  safeguard: A fencer that has lost quorum withdraws a fencing that waits for its device.
+  section: fencing
+  test: io.rulemaker.membership.ObsoleteFencingTest#isolatedLeaderSparesMemberOfNewMajority
+  edits:
+    - class: io.rulemaker.membership.core.ObsoleteFencings
+      find: '|| (hadQuorum && !quorate)'
+      replace: ''
+
 - name: unanswered-call-forgotten
   safeguard: A rebooted node stays out after a call of its device has timed out.
   section: fencing

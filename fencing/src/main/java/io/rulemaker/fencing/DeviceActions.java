@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
@@ -30,11 +31,14 @@ public final class DeviceActions {
    */
   private static final double RETRY_WINDOW = 0.7;
 
+  /** The result of an action that was withdrawn before its agent began. */
+  static final Result WITHDRAWN = new Result(false, "the action was withdrawn", "", -1, false);
+
   private final FenceAgents agents;
   private final Clock clock;
   private final FencingPrecondition precondition;
-  private final DeviceSlots<Result> slots = new DeviceSlots<>();
-  private final DeviceSlots<Result> querySlots = new DeviceSlots<>();
+  private final DeviceSlots<Result> slots = new DeviceSlots<>(WITHDRAWN);
+  private final DeviceSlots<Result> querySlots = new DeviceSlots<>(WITHDRAWN);
 
   public DeviceActions(FenceAgents agents, Clock clock) {
     this(agents, clock, FencingPrecondition.NONE);
@@ -80,8 +84,18 @@ public final class DeviceActions {
    */
   public CompletableFuture<Result> perform(
       FenceDevice device, String action, String target, long timeoutMs) {
+    return perform(device, action, target, timeoutMs, new CompletableFuture<>());
+  }
+
+  /** Runs an action, or yields {@link #WITHDRAWN} if it is withdrawn before its agent begins. */
+  CompletableFuture<Result> perform(
+      FenceDevice device,
+      String action,
+      String target,
+      long timeoutMs,
+      CompletionStage<?> withdrawn) {
     if (target == null || action.equals("on")) {
-      return callAgent(device, action, target, timeoutMs);
+      return callAgent(device, action, target, timeoutMs, withdrawn);
     }
     return precondition
         .violation(device, target)
@@ -89,18 +103,24 @@ public final class DeviceActions {
             violation ->
                 violation.isPresent()
                     ? Result.rejected(violation.get())
-                    : callAgent(device, action, target, timeoutMs));
+                    : callAgent(device, action, target, timeoutMs, withdrawn));
   }
 
   private CompletableFuture<Result> callAgent(
-      FenceDevice device, String action, String target, long timeoutMs) {
+      FenceDevice device,
+      String action,
+      String target,
+      long timeoutMs,
+      CompletionStage<?> withdrawn) {
     if (!agents.has(device.agent())) {
       return Result.rejected(
           "fence agent '%s' of device '%s' is not installed on this node"
               .formatted(device.agent(), device.id()));
     }
     return parameters(device, target)
-        .thenCompose(parameters -> runWhenSlotFree(device, action, target, parameters, timeoutMs));
+        .thenCompose(
+            parameters ->
+                runWhenSlotFree(device, action, target, parameters, timeoutMs, withdrawn));
   }
 
   /**
@@ -112,12 +132,14 @@ public final class DeviceActions {
       String action,
       String target,
       Map<String, String> parameters,
-      long timeoutMs) {
+      long timeoutMs,
+      CompletionStage<?> withdrawn) {
     long limitMs = device.timeoutMs(action, timeoutMs);
     return slots.run(
         device,
         new DeviceSlots.Call(
             device.agent(), device.actionName(action), target, parameters, limitMs),
+        withdrawn,
         () ->
             attempt(
                 device,
@@ -139,6 +161,7 @@ public final class DeviceActions {
                 querySlots.run(
                     device,
                     new DeviceSlots.Call(device.agent(), "status", target, parameters, timeoutMs),
+                    new CompletableFuture<>(),
                     () ->
                         slots
                             .whenVacant(device)

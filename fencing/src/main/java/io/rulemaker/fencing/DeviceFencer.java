@@ -57,16 +57,15 @@ public final class DeviceFencer {
   /**
    * Fences a node.
    *
-   * @param rejoined completes when the target has rejoined; a fencing that is waiting then fails
    * @param whenDone receives the result exactly once, on any thread, perhaps before this call
    *     returns
    */
   public void fence(
-      FencingRequest request, CompletionStage<?> rejoined, Consumer<FencingResult> whenDone) {
+      FencingRequest request, Cancellation cancellation, Consumer<FencingResult> whenDone) {
     fence(
             configuration.get(),
             power.wasJustOff(request.target()) ? request.withoutDelays() : request,
-            rejoined)
+            cancellation)
         .exceptionally(DeviceFencer::internalFailure)
         .thenAccept(whenDone);
   }
@@ -79,7 +78,7 @@ public final class DeviceFencer {
   /** Fences a node with the devices of a proposed CIB that has not been stored yet. */
   void fenceWith(Element proposed, FencingRequest request, Consumer<FencingResult> whenDone) {
     List<String> problems = new ArrayList<>();
-    fence(configuration.get().reread(proposed, problems::add), request, new CompletableFuture<>())
+    fence(configuration.get().reread(proposed, problems::add), request, new Cancellation())
         .exceptionally(DeviceFencer::internalFailure)
         .thenApply(
             result ->
@@ -94,7 +93,7 @@ public final class DeviceFencer {
   }
 
   private CompletableFuture<FencingResult> fence(
-      FencingConfiguration configured, FencingRequest request, CompletionStage<?> rejoined) {
+      FencingConfiguration configured, FencingRequest request, Cancellation cancellation) {
     if (request.unfences()) {
       return unfencer
           .required(configured, request)
@@ -108,10 +107,11 @@ public final class DeviceFencer {
     return race.whenDue(
         configured,
         request,
-        rejoined,
+        cancellation.withdrawn(),
         () ->
-            tryUntilSuccess(configured, List.of(), request)
-                .thenCompose(result -> fallBackToWatchdog(request, result, reset, rejoined)));
+            tryUntilSuccess(configured, List.of(), request, cancellation.withdrawn())
+                .thenCompose(
+                    result -> fallBackToWatchdog(request, result, reset, cancellation.rejoined())));
   }
 
   /**
@@ -125,7 +125,7 @@ public final class DeviceFencer {
     if (!request.devices().isEmpty() || (!required.isEmpty() && !hasLevels)) {
       return unfencer.unfence(configured, required, request);
     }
-    return tryUntilSuccess(configured, required, request)
+    return tryUntilSuccess(configured, required, request, new CompletableFuture<>())
         .thenCompose(
             switched ->
                 required.isEmpty()
@@ -138,7 +138,10 @@ public final class DeviceFencer {
    * device that can fence the target. Devices in {@code skipped} are not used.
    */
   private CompletableFuture<FencingResult> tryUntilSuccess(
-      FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
+      FencingConfiguration configured,
+      List<FenceDevice> skipped,
+      FencingRequest request,
+      CompletionStage<?> withdrawn) {
     List<FencingLevel> levels = configured.levels(request.target());
     List<CompletableFuture<FencingAttempt>> attempts = new ArrayList<>();
     if (levels.isEmpty()) {
@@ -158,9 +161,10 @@ public final class DeviceFencer {
       result =
           result.thenCompose(
               before ->
-                  before.succeeded()
+                  before.succeeded() || before.wasCanceled()
                       ? completedFuture(before)
-                      : next.thenCompose(ready -> attempt(ready, before, request, onTarget)));
+                      : next.thenCompose(
+                          ready -> attempt(ready, before, request, onTarget, withdrawn)));
     }
     return result;
   }
@@ -209,10 +213,14 @@ public final class DeviceFencer {
   }
 
   private CompletableFuture<FencingResult> attempt(
-      FencingAttempt next, FencingResult before, FencingRequest request, boolean onTarget) {
+      FencingAttempt next,
+      FencingResult before,
+      FencingRequest request,
+      boolean onTarget,
+      CompletionStage<?> withdrawn) {
     if (!next.devices().isEmpty()) {
       return sequence
-          .fence(next.devices(), request, onTarget)
+          .fence(next.devices(), request, onTarget, withdrawn)
           .thenApply(result -> carryOverRemaining(before, result.after(before)));
     }
     // Keep an earlier agent's error: it is more useful than the reason for skipping this attempt.
@@ -257,7 +265,7 @@ public final class DeviceFencer {
       FencingResult result,
       CompletionStage<?> reset,
       CompletionStage<?> rejoined) {
-    if (result.succeeded() || request.watchdogMs() == 0) {
+    if (result.succeeded() || result.wasCanceled() || request.watchdogMs() == 0) {
       return completedFuture(result);
     }
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();

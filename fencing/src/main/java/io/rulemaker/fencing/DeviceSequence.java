@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -24,9 +25,15 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   /**
    * Fences the target with all given devices, each of which must succeed. {@code onTarget} is true
    * if this node is the target.
+   *
+   * @param withdrawn ends the wait for the first device. The others are always called, or a host
+   *     with two power supplies would be left with one
    */
   CompletableFuture<FencingResult> fence(
-      List<FenceDevice> devices, FencingRequest request, boolean onTarget) {
+      List<FenceDevice> devices,
+      FencingRequest request,
+      boolean onTarget,
+      CompletionStage<?> withdrawn) {
     return action(devices, request.action())
         .thenCompose(
             action ->
@@ -34,7 +41,7 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
                     .thenCompose(
                         targetOnly ->
                             targetOnly.isEmpty() || onTarget
-                                ? run(devices, request, action)
+                                ? run(devices, request, action, withdrawn)
                                 : completedFuture(
                                     mustRunOnTargetFailure(targetOnly, action, request.target()))));
   }
@@ -64,9 +71,12 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   }
 
   private CompletableFuture<FencingResult> run(
-      List<FenceDevice> devices, FencingRequest request, String action) {
+      List<FenceDevice> devices,
+      FencingRequest request,
+      String action,
+      CompletionStage<?> withdrawn) {
     boolean powerCycles = request.action().equals("reboot") && devices.size() > 1;
-    return runFrom(devices, 0, request, action)
+    return runFrom(devices, 0, request, action, withdrawn)
         .thenCompose(
             off ->
                 powerCycles && off.succeeded()
@@ -75,19 +85,27 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   }
 
   private CompletableFuture<FencingResult> runFrom(
-      List<FenceDevice> devices, int index, FencingRequest request, String action) {
+      List<FenceDevice> devices,
+      int index,
+      FencingRequest request,
+      String action,
+      CompletionStage<?> withdrawn) {
     FenceDevice device = devices.get(index);
-    return delay(device, request, index == 0)
-        .thenCompose(now -> actions.perform(device, action, request.target(), request.timeoutMs()))
+    return delay(device, request, index == 0, withdrawn)
+        .thenCompose(
+            now ->
+                actions.perform(device, action, request.target(), request.timeoutMs(), withdrawn))
         .thenCompose(
             result -> {
-              if (!result.succeeded()) {
+              if (result.equals(DeviceActions.WITHDRAWN)) {
+                return completedFuture(Cancellation.WITHDRAWN);
+              } else if (!result.succeeded()) {
                 return completedFuture(
                     new FencingResult(Outcome.FAILED, result.reason(), device.id())
                         .orUnanswered(result.timedOut()));
               }
               return index + 1 < devices.size()
-                  ? runFrom(devices, index + 1, request, action)
+                  ? runFrom(devices, index + 1, request, action, new CompletableFuture<>())
                   : completedFuture(new FencingResult(Outcome.DONE, "", names(devices)));
             });
   }
@@ -96,7 +114,8 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
    * Waits for the device's configured delay. For the first device of a sequence, adds the delay of
    * the request.
    */
-  private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
+  private CompletableFuture<Void> delay(
+      FenceDevice device, FencingRequest request, boolean first, CompletionStage<?> withdrawn) {
     long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());
     long delayMs =
         request.unfences()
@@ -107,6 +126,7 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
     }
     CompletableFuture<Void> elapsed = new CompletableFuture<>();
     timers.after(delayMs, () -> elapsed.complete(null));
+    withdrawn.thenRun(() -> elapsed.complete(null));
     return elapsed;
   }
 

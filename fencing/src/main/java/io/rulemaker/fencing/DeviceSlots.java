@@ -1,12 +1,15 @@
 package io.rulemaker.fencing;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +22,7 @@ import java.util.function.Supplier;
  */
 final class DeviceSlots<T> {
   private final Map<String, Device> devices = new HashMap<>();
+  private final T withdrawnResult;
 
   /**
    * Everything that determines the effect of an action on a device.
@@ -28,7 +32,9 @@ final class DeviceSlots<T> {
   record Call(
       String agent, String action, String target, Map<String, String> parameters, long timeoutMs) {}
 
-  private record Waiting<T>(Call call, Runnable begin, CompletableFuture<T> answer) {}
+  /** An action, with one answer for each caller that still wants it. */
+  private record Waiting<T>(
+      Call call, Supplier<CompletableFuture<T>> action, List<CompletableFuture<T>> answers) {}
 
   private final class Device {
     int running;
@@ -36,50 +42,89 @@ final class DeviceSlots<T> {
     CompletableFuture<Void> vacancy = new CompletableFuture<>();
 
     /** Considers only the target's last action, so that "off, on, off" still ends with "off". */
-    Optional<CompletableFuture<T>> answerOfEqual(Call call) {
+    Optional<Waiting<T>> findEqual(Call call) {
       return waiting.stream()
           .filter(each -> Objects.equals(each.call().target(), call.target()))
           .reduce((first, second) -> second)
-          .filter(last -> last.call().equals(call))
-          .map(Waiting::answer);
+          .filter(last -> last.call().equals(call));
     }
+  }
+
+  /** Creates the slots, with the result that the caller of a withdrawn action receives. */
+  DeviceSlots(T withdrawnResult) {
+    this.withdrawnResult = withdrawnResult;
   }
 
   /**
    * Runs an action as soon as the device has a free slot.
    *
+   * @param withdrawn completes when this caller no longer wants the action to begin
    * @param action called at most once, either on this thread or on the thread of the action that
    *     frees the slot
    */
-  CompletableFuture<T> run(FenceDevice device, Call call, Supplier<CompletableFuture<T>> action) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    Runnable begin =
-        () ->
-            action
-                .get()
-                .whenComplete(
-                    (result, problem) -> {
-                      release(device.id());
-                      if (problem != null) {
-                        answer.completeExceptionally(problem);
-                      } else {
-                        answer.complete(result);
-                      }
-                    });
-    synchronized (this) {
-      Device state = devices.computeIfAbsent(device.id(), id -> new Device());
-      int limit = device.actionLimit();
-      if (limit > 0 && state.running >= limit) {
-        Optional<CompletableFuture<T>> shared = state.answerOfEqual(call);
-        if (shared.isEmpty()) {
-          state.waiting.add(new Waiting<>(call, begin, answer));
-        }
-        return shared.orElse(answer);
-      }
-      state.running++;
+  CompletableFuture<T> run(
+      FenceDevice device,
+      Call call,
+      CompletionStage<?> withdrawn,
+      Supplier<CompletableFuture<T>> action) {
+    if (withdrawn.toCompletableFuture().isDone()) {
+      return CompletableFuture.completedFuture(withdrawnResult);
     }
-    begin.run();
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    Waiting<T> own = new Waiting<>(call, action, new ArrayList<>(List.of(answer)));
+    if (takeSlotOrQueue(device, own)) {
+      begin(device.id(), own);
+    } else {
+      withdrawn.thenRun(
+          () -> {
+            if (dequeue(device.id(), answer)) {
+              answer.complete(withdrawnResult);
+            }
+          });
+    }
     return answer;
+  }
+
+  private synchronized boolean takeSlotOrQueue(FenceDevice device, Waiting<T> own) {
+    Device state = devices.computeIfAbsent(device.id(), id -> new Device());
+    int limit = device.actionLimit();
+    if (limit <= 0 || state.running < limit) {
+      state.running++;
+      return true;
+    }
+    state
+        .findEqual(own.call())
+        .ifPresentOrElse(
+            equal -> equal.answers().addAll(own.answers()), () -> state.waiting.add(own));
+    return false;
+  }
+
+  /** Removes a caller from the queue. Returns false if its action has begun. */
+  private synchronized boolean dequeue(String id, CompletableFuture<T> answer) {
+    Deque<Waiting<T>> waiting = devices.get(id).waiting;
+    for (Waiting<T> each : waiting) {
+      if (each.answers().remove(answer)) {
+        waiting.removeIf(other -> other.answers().isEmpty());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void begin(String id, Waiting<T> next) {
+    next.action()
+        .get()
+        .whenComplete(
+            (result, problem) -> {
+              release(id);
+              for (CompletableFuture<T> answer : next.answers()) {
+                if (problem != null) {
+                  answer.completeExceptionally(problem);
+                } else {
+                  answer.complete(result);
+                }
+              }
+            });
   }
 
   /** Completes when a device has a free slot, without taking it. */
@@ -103,7 +148,7 @@ final class DeviceSlots<T> {
       }
     }
     if (next != null) {
-      next.begin().run();
+      begin(id, next);
     } else {
       vacancy.complete(null);
     }

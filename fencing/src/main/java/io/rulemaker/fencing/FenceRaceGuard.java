@@ -24,10 +24,6 @@ import java.util.stream.Stream;
  * fenced in the meantime, so the member without precedence waits for the whole of the other's.
  */
 final class FenceRaceGuard {
-  private static final FencingResult CANCELED =
-      new FencingResult(
-          Outcome.CANCELED, "it was no longer needed, and no device was called", null);
-
   private final DeviceActions actions;
   private final DeviceTargets targets;
   private final TaskTimer timers;
@@ -56,7 +52,8 @@ final class FenceRaceGuard {
     return Futures.filter(
             configured.devices(), device -> targets.mayReach(device, request.target()))
         .thenCompose(devices -> awaitTurn(devices, levels, request, waitMs))
-        .applyToEither(canceled.thenApply(any -> Optional.of(CANCELED)), refusal -> refusal)
+        .applyToEither(
+            canceled.thenApply(any -> Optional.of(Cancellation.WITHDRAWN)), refusal -> refusal)
         .thenCompose(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(fencing));
   }
 

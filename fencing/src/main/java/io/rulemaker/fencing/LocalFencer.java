@@ -1,6 +1,7 @@
 package io.rulemaker.fencing;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.port.FencingResult;
@@ -19,8 +20,7 @@ public final class LocalFencer {
   private final TaskTimer timers;
   private final Consumer<FencingFinished> results;
 
-  /** A running fencing, with a future that completes when its target rejoins. */
-  private record Running(String target, CompletableFuture<Void> rejoined) {}
+  private record Running(FenceNode action, Cancellation cancellation) {}
 
   private final List<Running> running = new CopyOnWriteArrayList<>();
 
@@ -52,10 +52,10 @@ public final class LocalFencer {
     }
     highestTerm = action.term();
     if (proposed == null) {
-      Running fencing = new Running(action.request().target(), new CompletableFuture<>());
+      Running fencing = new Running(action, new Cancellation());
       running.add(fencing);
       Consumer<FencingResult> finish = report.andThen(result -> running.remove(fencing));
-      timers.after(0, () -> devices.fence(action.request(), fencing.rejoined(), finish));
+      timers.after(0, () -> devices.fence(action.request(), fencing.cancellation(), finish));
     } else {
       timers.after(0, () -> devices.fenceWith(proposed, action.request(), report));
     }
@@ -74,8 +74,17 @@ public final class LocalFencer {
   /** Fails any fencing of a node that is waiting for that node's watchdog or fence device. */
   public void cancelWait(String node) {
     for (Running fencing : running) {
-      if (fencing.target().equals(node) && running.remove(fencing)) {
-        timers.after(0, () -> fencing.rejoined().complete(null));
+      if (fencing.action().request().target().equals(node) && running.remove(fencing)) {
+        timers.after(0, fencing.cancellation()::recordRejoin);
+      }
+    }
+  }
+
+  /** Fails a fencing if it is waiting for a fence device, or when it would call the next one. */
+  public void withdraw(TransitionKey key) {
+    for (Running fencing : running) {
+      if (key.equals(fencing.action().key())) {
+        timers.after(0, fencing.cancellation()::withdraw);
       }
     }
   }

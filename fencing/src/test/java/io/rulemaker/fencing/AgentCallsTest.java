@@ -8,7 +8,6 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sequence of agent calls made when node n2 is fenced. */
@@ -33,7 +32,7 @@ class AgentCallsTest {
               return () -> {};
             },
             () -> 0)
-        .fence(request, new CompletableFuture<>(), results::add);
+        .fence(request, new Cancellation(), results::add);
     return results.get(0);
   }
 

@@ -90,9 +90,7 @@ class AgentConventionsTest implements AgentHost {
             },
             () -> 0)
         .fence(
-            new FencingRequest("n2", action, TIMEOUT_MS, 0, 0),
-            new CompletableFuture<>(),
-            results::add);
+            new FencingRequest("n2", action, TIMEOUT_MS, 0, 0), new Cancellation(), results::add);
     return results.get(0).succeeded();
   }
 

@@ -7,7 +7,6 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +37,7 @@ class FenceRaceGuardTest {
 
   private void fence(String devices) {
     configuration = FakeAgents.configuration("n1", devices.replace(";", "\n"));
-    fencer.fence(REQUEST, new CompletableFuture<>(), results::add);
+    fencer.fence(REQUEST, new Cancellation(), results::add);
   }
 
   @ParameterizedTest

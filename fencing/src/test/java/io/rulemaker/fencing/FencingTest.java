@@ -100,9 +100,7 @@ class FencingTest {
       DeviceFencer fencer, String target, String action) {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
     fencer.fence(
-        new FencingRequest(target, action, 5_000, 0, 0),
-        new CompletableFuture<>(),
-        answer::complete);
+        new FencingRequest(target, action, 5_000, 0, 0), new Cancellation(), answer::complete);
     return answer;
   }
 
@@ -431,10 +429,10 @@ class FencingTest {
 
   @Test
   void serializesDeviceActionsUnlessActionLimitIsRaised() {
-    DeviceSlots<String> slots = new DeviceSlots<>();
+    DeviceSlots<String> slots = new DeviceSlots<>("withdrawn");
     List<CompletableFuture<String>> started = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      slots.run(device(), powerOff(i), () -> begin(started));
+      slots.run(device(), powerOff(i), new CompletableFuture<>(), () -> begin(started));
     }
     assertEquals(1, started.size());
     started.get(0).complete("done");
@@ -445,9 +443,30 @@ class FencingTest {
       slots.run(
           new FenceDevice("free", "fence_test", Map.of("pcmk_action_limit", "-1")),
           powerOff(i),
+          new CompletableFuture<>(),
           () -> begin(started));
     }
     assertEquals(5, started.size());
+  }
+
+  @Test
+  void waitingActionBeginsOnlyIfOneOfItsCallersStillWantsIt() {
+    DeviceSlots<String> slots = new DeviceSlots<>("withdrawn");
+    List<CompletableFuture<String>> started = new ArrayList<>();
+    CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+    var running = slots.run(device(), powerOff(1), withdrawn, () -> begin(started));
+    var alone = slots.run(device(), powerOff(2), withdrawn, () -> begin(started));
+    var sharing = slots.run(device(), powerOff(3), withdrawn, () -> begin(started));
+    var wanted = slots.run(device(), powerOff(3), new CompletableFuture<>(), () -> begin(started));
+
+    withdrawn.complete(null);
+    started.get(0).complete("first");
+    started.get(1).complete("second");
+
+    assertEquals(2, started.size());
+    assertEquals(
+        List.of("first", "withdrawn", "withdrawn", "second"),
+        Stream.of(running, alone, sharing, wanted).map(it -> it.getNow("pending")).toList());
   }
 
   private static DeviceSlots.Call powerOff(int node) {
@@ -477,7 +496,7 @@ class FencingTest {
 
   private static FencingResult ask(DeviceFencer fencer, FencingRequest request) {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
-    fencer.fence(request, new CompletableFuture<>(), answer::complete);
+    fencer.fence(request, new Cancellation(), answer::complete);
     return answer.orTimeout(20, TimeUnit.SECONDS).join();
   }
 }

@@ -64,9 +64,7 @@ class GlueAgentsTest {
     CompletableFuture<FencingResult> result = new CompletableFuture<>();
     new DeviceFencer(() -> board(user), actions, new DeviceTargets(actions, () -> 0), null, () -> 0)
         .fence(
-            new FencingRequest(target, action, 20_000, 0, 0),
-            new CompletableFuture<>(),
-            result::complete);
+            new FencingRequest(target, action, 20_000, 0, 0), new Cancellation(), result::complete);
     return result.join();
   }
 

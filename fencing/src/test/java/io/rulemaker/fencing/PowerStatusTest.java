@@ -70,7 +70,7 @@ class PowerStatusTest {
 
   private void fence(String node) {
     fencer.fence(
-        new FencingRequest(node, "reboot", 60_000, 0, 0), new CompletableFuture<>(), results::add);
+        new FencingRequest(node, "reboot", 60_000, 0, 0), new Cancellation(), results::add);
   }
 
   @ParameterizedTest

@@ -309,7 +309,7 @@ final class ResultProcessor {
     GraphAction action = running.action();
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
 
-    String ended = result.canceledByRejoin() ? " canceled: " : " failed: ";
+    String ended = result.wasCanceled() ? " canceled: " : " failed: ";
     String text = "fencing of " + action.node() + ended + result.reason();
     if (unfences(action)
         && result.outcome() != FencingResult.Outcome.HELD
@@ -318,7 +318,7 @@ final class ResultProcessor {
       cib.markUnfencingFailed(action.node());
       controller.requestDecision(Trigger.urgent(text));
     }
-    if (result.canceledByRejoin()) {
+    if (result.wasCanceled()) {
       running.run().fail(action.id());
       controller.requestDecision(Trigger.urgent(text));
       return;

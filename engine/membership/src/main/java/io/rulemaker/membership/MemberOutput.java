@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Holdings;
 import io.rulemaker.controller.Members;
@@ -105,6 +106,9 @@ public sealed interface MemberOutput {
    * immediately.
    */
   record CancelFencingWait(String node) implements MemberOutput {}
+
+  /** Ends a fencing that is waiting for a fence device, without calling that device. */
+  record WithdrawFencing(TransitionKey key) implements MemberOutput {}
 
   /**
    * Asks the fence devices whether a node is off; the response is a {@link

@@ -303,6 +303,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       fence(fence);
     } else if (output instanceof MemberOutput.CancelFencingWait wait) {
       actions.fencer().cancelWait(wait.node());
+    } else if (output instanceof MemberOutput.WithdrawFencing withdrawal) {
+      actions.fencer().withdraw(withdrawal.key());
     } else if (output instanceof MemberOutput.QueryPower query) {
       actions
           .fencer()

@@ -334,7 +334,7 @@ public final class TimelineBuilder {
     String reason = end.result().detail();
     boolean unfences = end.request().unfences();
     long beganMs = Objects.requireNonNullElse(fencingStartsMs.remove(node), atMs);
-    String ended = end.result().canceledByRejoin() ? "canceled: " : "failed: ";
+    String ended = end.result().wasCanceled() ? "canceled: " : "failed: ";
     String failure = end.result().succeeded() ? "" : ended + reason;
     actions.add(
         new ExecutedAction(beganMs, atMs, node, "", unfences ? "unfence" : "fence", failure));

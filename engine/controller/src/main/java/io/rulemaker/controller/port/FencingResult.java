@@ -58,7 +58,7 @@ public record FencingResult(
     DONE_BY_FALLBACK,
     /** A device failed. The target's state is unknown. */
     FAILED,
-    /** The target rejoined while the fencer was waiting, and was not fenced. */
+    /** The fencing became obsolete while the fencer was waiting. The target was not fenced. */
     CANCELED,
     /** No device can fence the target. Its state is unknown. */
     NO_DEVICE,
@@ -79,6 +79,10 @@ public record FencingResult(
     if (earlier == null) {
       return this;
     }
+    if (wasWithdrawn() && earlier.device != null) {
+      return new FencingResult(outcome, earlier.reason + "; " + reason, earlier.device)
+          .orUnanswered(earlier.unanswered);
+    }
     if (!succeeded()
         || earlier.outcome != Outcome.FAILED
         || earlier.device == null
@@ -96,9 +100,14 @@ public record FencingResult(
     return WATCHDOG.equals(device);
   }
 
-  /** Returns whether a wait of the fencer was canceled because the target rejoined. */
-  public boolean canceledByRejoin() {
+  /** Returns whether the fencing became obsolete while the fencer was waiting. */
+  public boolean wasCanceled() {
     return outcome == Outcome.CANCELED;
+  }
+
+  /** Returns whether the fencing became obsolete before any device or watchdog was used. */
+  public boolean wasWithdrawn() {
+    return wasCanceled() && device == null;
   }
 
   /** Returns the reason for operators, which also states if success is only assumed. */

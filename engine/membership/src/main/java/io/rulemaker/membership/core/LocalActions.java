@@ -30,6 +30,7 @@ public final class LocalActions {
   private final DuplicateFilter received = new DuplicateFilter();
   private final Set<String> pendingKeys = new HashSet<>();
   private final Holdings holdings = new Holdings();
+  private final ObsoleteFencings obsoleteFencings;
 
   private final Map<TransitionKey, FenceCall> fencings = new LinkedHashMap<>();
 
@@ -41,6 +42,7 @@ public final class LocalActions {
     this.out = out;
     this.view = view;
     this.replica = replica;
+    this.obsoleteFencings = new ObsoleteFencings(out);
   }
 
   /** Returns whether an action is new. Each is either performed or rejected, and only once. */
@@ -89,8 +91,13 @@ public final class LocalActions {
     if (receive(action)) {
       fencings.put(
           action.key(), new FenceCall(action, view.recordedInstanceOf(action.request().target())));
+      obsoleteFencings.watch(action);
       out.add(new MemberOutput.Fence(action, proposed));
     }
+  }
+
+  public ObsoleteFencings obsoleteFencings() {
+    return obsoleteFencings;
   }
 
   /**
@@ -109,6 +116,7 @@ public final class LocalActions {
     if (call == null) {
       return null;
     }
+    obsoleteFencings.forget(call.action());
     completed.put(call.action().request().target(), call.action());
     return call.targetInstance();
   }

@@ -343,6 +343,7 @@ public final class FencingCoordinator {
     }
     if (!event.result().succeeded()) {
       fencing.failed(event.result());
+      fencing.noRetry |= event.result().wasCanceled(); // A new decision is due.
       if (dispatchToNext(fencing, fencers)) {
         return null;
       } else if (fencing.returnedInstance != null && !fencing.targetRestarted) {
@@ -386,7 +387,7 @@ public final class FencingCoordinator {
     }
   }
 
-  /** Ends this leader's term. A fencing that has not called a device yet must never do so. */
+  /** Ends this leader's term. Its precedence ends with it, and so do its head starts. */
   public void end() {
     running.forEach(fencing -> cancelHeadStart(fencing.target()));
   }
@@ -566,6 +567,7 @@ public final class FencingCoordinator {
   /** Ends all fencings of a node because the operator has confirmed that it is down. */
   public List<PendingFencing> confirmed(String target) {
     cancelHeadStart(target);
+    localActions.obsoleteFencings().recordConfirmedDown(target);
     List<PendingFencing> ended =
         running.stream().filter(fencing -> fencing.target().equals(target)).toList();
     running.removeAll(ended);

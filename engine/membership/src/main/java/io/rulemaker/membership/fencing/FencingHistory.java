@@ -1,6 +1,7 @@
 package io.rulemaker.membership.fencing;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -38,6 +39,10 @@ public final class FencingHistory {
 
   /** Records the result of a fencing that this leader initiated. */
   void record(PendingFencing fencing, FencingResult result) {
+    if (!isNoteworthy(fencing.key, result)) {
+      changed = true; // The pending entry is gone.
+      return;
+    }
     add(
         fencing.request(),
         fencing.origin,
@@ -76,7 +81,7 @@ public final class FencingHistory {
   }
 
   private static Fencing.@Nullable WatchdogWait watchdogWaitOf(FencingResult result) {
-    if (result.canceledByRejoin() && result.byWatchdog()) {
+    if (result.wasCanceled() && result.byWatchdog()) {
       return Fencing.WatchdogWait.CANCELED;
     }
     return result.succeeded() && result.byWatchdog() ? Fencing.WatchdogWait.ELAPSED : null;
@@ -84,7 +89,14 @@ public final class FencingHistory {
 
   /** Records a fencing that an earlier leader initiated. */
   public void recordInherited(FencingFinished event) {
-    add(event.request(), EARLIER_LEADER, event.result(), 0, null, event.result().unanswered());
+    if (isNoteworthy(event.key(), event.result())) {
+      add(event.request(), EARLIER_LEADER, event.result(), 0, null, event.result().unanswered());
+    }
+  }
+
+  /** An entry for a withdrawn fencing would look like a broken device. A client awaits its own. */
+  private static boolean isNoteworthy(@Nullable TransitionKey key, FencingResult result) {
+    return !result.wasWithdrawn() || key == null || key.transition() < 0;
   }
 
   /**

@@ -17,7 +17,9 @@ import io.rulemaker.membership.core.Handover;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.ObsoleteFencings;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.ReconnectGrace;
 import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.election.StalledLeaderDetector;
@@ -34,6 +36,7 @@ final class Role {
   private final Outbox out;
   private final Disk disk;
   private final MemberView view;
+  private final Quorum quorum;
   private final ReconnectGrace grace;
   private final Handover handover;
   private final QuorumState state;
@@ -45,6 +48,7 @@ final class Role {
   private final StepDown stepDown;
   private final StalledLeaderDetector stalledLeader;
   private final Recovery recovery;
+  private final ObsoleteFencings obsoleteFencings;
 
   Role(
       MemberContext member,
@@ -56,6 +60,7 @@ final class Role {
     this.out = member.out();
     this.disk = member.disk();
     this.view = member.view();
+    this.quorum = member.quorum();
     this.grace = member.grace();
     this.handover = member.handover();
     this.state = state;
@@ -67,6 +72,7 @@ final class Role {
     this.stepDown = elections.stepDown();
     this.stalledLeader = new StalledLeaderDetector(member);
     this.recovery = recovery;
+    this.obsoleteFencings = member.localActions().obsoleteFencings();
   }
 
   /**
@@ -100,6 +106,17 @@ final class Role {
       stepDown.resign("this node must be fenced");
     } else if (leader != null || state.follower() != null) {
       handover.pollRequest(self.nowMs()).ifPresent(this::submitAgain);
+    }
+    withdrawObsoleteFencings();
+  }
+
+  /** A follower does this for each heartbeat, and a member that has voted waits for the first. */
+  private void withdrawObsoleteFencings() {
+    Leadership leader = state.leadership();
+    if (leader != null) {
+      obsoleteFencings.recordPartition(leader.term().followers()::has, leader.term().quorate());
+    } else if (state.current().votedFor() == null) {
+      obsoleteFencings.recordNoLeader();
     }
   }
 
@@ -227,6 +244,10 @@ final class Role {
     }
     state.transitionTo(leaderMessages.handleHeartbeat(state.follower(), leader, heartbeat));
     grace.recordJoined(heartbeat.followers());
+    // The first heartbeat of a term announces no quorum, because nobody has confirmed it yet.
+    obsoleteFencings.recordPartition(
+        heartbeat.followers()::contains,
+        heartbeat.quorate() || quorum.isQuorum(heartbeat.followers()));
     if (heartbeat.quorate()) {
       candidacy.rules().allowRegrouping();
     }

@@ -76,7 +76,7 @@ public final class EventLogger {
         LOG.error("Fenced {} with device {}: {}", fencing, result.device(), result.detail());
       } else if (result.succeeded() && result.byWatchdog()) {
         LOG.warn("Fenced {} with device {}: {}", fencing, result.device(), result.detail());
-      } else if (result.canceledByRejoin()) {
+      } else if (result.wasCanceled()) {
         LOG.warn("Canceled fencing {}: {}", fencing, result.reason());
       } else if (result.succeeded()) {
         LOG.warn("Fenced {} with device {}", fencing, result.device());

@@ -260,7 +260,7 @@ final class IncidentScenario {
       steps.remove(unfenceable.remove(node));
       down(node, "node-lost");
       reaction().fenced.add(node);
-    } else if (!end.result().canceledByRejoin()) {
+    } else if (!end.result().wasCanceled()) {
       unfenceable.computeIfAbsent(node, any -> prepare().put("fencing-fails", node));
     }
   }

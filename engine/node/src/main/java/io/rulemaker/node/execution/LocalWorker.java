@@ -196,6 +196,10 @@ public final class LocalWorker implements AutoCloseable {
       whenConfirmed(output, () -> fence(fence));
     } else if (output instanceof MemberOutput.CancelFencingWait wait) {
       whenConfirmed(output, () -> fencer.cancelWait(wait.node()));
+    } else if (output instanceof MemberOutput.WithdrawFencing withdrawal) {
+      // The first is for a fencing that has begun, the second for one that awaits confirmation.
+      fencer.withdraw(withdrawal.key());
+      whenConfirmed(output, () -> fencer.withdraw(withdrawal.key()));
     } else if (output instanceof MemberOutput.QueryPower query) {
       fencer.queryPower(
           query.node(),
