@@ -192,7 +192,7 @@
 - name: unfencing-overtakes-unanswered-call
   safeguard: An unfencing waits while a fencing without an answer may still take effect.
   section: fencing
-  test: io.rulemaker.membership.LateStorageFencingTest#afterTheCallsOfAllFencersHaveTimedOut
+  test: io.rulemaker.membership.LateStorageFencingTest#afterCallsHaveTimedOutWithinOneTerm
   edits:
     - class: io.rulemaker.membership.fencing.FencingCoordinator
       find: '|| unanswered.mayAct(node, self.nowMs())'

@@ -242,8 +242,12 @@ final class ResultProcessor {
   }
 
   void handleFencing(FencingFinished event, Step step) {
-    if (event.result().outcome() == FencingResult.Outcome.FAILED && !event.request().unfences()) {
-      cib.doubtUnfencing(event.request().target()); // It may have taken effect.
+    String target = event.request().target();
+    if (event.result().mayHaveActed()
+        && !event.request().unfences()
+        && cib.doubtUnfencing(target)) {
+      // The starts that have waited for this fencing must now wait for an unfencing.
+      controller.requestDecision(Trigger.urgent("a failed fencing may have cut off " + target));
     }
     InFlight running = controller.actionInFlight(event.key());
     if (running == null) {

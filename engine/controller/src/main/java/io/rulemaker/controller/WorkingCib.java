@@ -222,11 +222,17 @@ final class WorkingCib {
     return Unfencing.FAILED.equals(nodeState(node).attribute(UNFENCED));
   }
 
-  /** Records that a node may have lost its storage, without restarting its resources. */
-  void doubtUnfencing(String node) {
-    if (hasJoined(node) && Integers.exactLong(nodeState(node).attribute(UNFENCED), 0) > 0) {
+  /**
+   * Records that a node may have lost its storage, without restarting its resources. Returns
+   * whether it was considered unfenced until now.
+   */
+  boolean doubtUnfencing(String node) {
+    boolean unfenced =
+        hasJoined(node) && Integers.exactLong(nodeState(node).attribute(UNFENCED), 0) > 0;
+    if (unfenced) {
       setAttribute(node, UNFENCED, UNVERIFIED);
     }
+    return unfenced;
   }
 
   /**

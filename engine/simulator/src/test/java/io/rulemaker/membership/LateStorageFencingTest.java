@@ -32,7 +32,7 @@ class LateStorageFencingTest {
   private ScriptedCluster cluster;
 
   @BeforeEach
-  void reconnectDuringSlowFencing() throws CibException {
+  void startWithSlowDevice() throws CibException {
     Element cib = ClusterReader.parse(CLUSTER, "the test", ClusterReader.Status.NONE);
     cib.getOrCreateChild("status");
     cluster = new ScriptedCluster(CibWriter.write(cib), "a", "b", "c");
@@ -42,6 +42,10 @@ class LateStorageFencingTest {
     assertEquals("a", cluster.machine("c").state().leader());
 
     cluster.virtual.fencer().setNormalLatency(new FenceLatency(85_000, 0));
+  }
+
+  /** The isolated node leads a term of its own, so the others elect a leader when it is back. */
+  private void reconnectDuringFencing() {
     cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.until(cluster.virtual.fencer()::isSlowCommandPending);
     cluster.run(5_000);
@@ -50,12 +54,64 @@ class LateStorageFencingTest {
   }
 
   @Test
+  void afterCallsHaveTimedOutWithinOneTerm() {
+    long term = cluster.machine("a").state().term();
+    startDatabaseAfter(this::pauseUntilFencingHasBegun);
+    awaitSecondFencer();
+
+    assertRunsWithStorage();
+    assertEquals(term, cluster.machine("c").state().term());
+  }
+
+  @Test
+  void afterTheCallsOfAnOperatorHaveTimedOut() {
+    startDatabaseAfter(() -> cluster.machine("a").ask(new Command.FenceNow("c", "off")));
+    awaitSecondFencer();
+
+    assertRunsWithStorage();
+  }
+
+  @Test
+  void afterStartHasWaitedForTheCallOfAnEarlierLeader() {
+    startDatabaseAfter(this::pauseUntilFencingHasBegun);
+    changeLeader();
+
+    assertRunsWithStorage();
+  }
+
+  /** The node stays unfenced throughout, so the start waits only for the fencing. */
+  private void startDatabaseAfter(Runnable fencing) {
+    Element original = cluster.machine("a").state().cib().child("configuration").copy();
+    cluster.setProperty("stop-all-resources", "true");
+    cluster.settle();
+    cluster.fenced.clear();
+    fencing.run();
+    cluster.run(5_000);
+    cluster.machine("a").answer(new Command.ChangeConfiguration(null, original, "start", "test"));
+  }
+
+  private void pauseUntilFencingHasBegun() {
+    cluster.machine("c").pause(true);
+    cluster.until(cluster.virtual.fencer()::isSlowCommandPending);
+    cluster.run(5_000);
+    cluster.machine("c").pause(false);
+  }
+
+  private void awaitSecondFencer() {
+    cluster.until(() -> cluster.fenced.size() == 2);
+    cluster.run(1_000);
+    cluster.virtual.fencer().setNormalLatency(FenceLatency.NONE);
+  }
+
+  @Test
   void afterTheCallsOfAllFencersHaveTimedOut() {
+    reconnectDuringFencing();
     assertRunsWithStorage();
   }
 
   @Test
   void afterTheCallOfAnEarlierLeaderHasTimedOut() {
+    reconnectDuringFencing();
     changeLeader();
 
     assertRunsWithStorage();
@@ -63,6 +119,7 @@ class LateStorageFencingTest {
 
   @Test
   void afterAnEarlierLeaderWasLostDuringItsCall() {
+    reconnectDuringFencing();
     changeLeader();
     cluster.machine("a").powerOff();
     cluster.run(15_000);
@@ -73,6 +130,7 @@ class LateStorageFencingTest {
 
   @Test
   void afterTheLeaderThatSawTheTimeoutHasResigned() {
+    reconnectDuringFencing();
     cluster.until(
         () -> cluster.machine("a").state().fencings().stream().anyMatch(it -> it.overdue()));
     changeLeader();

@@ -110,6 +110,11 @@ public record FencingResult(
     return wasCanceled() && device == null;
   }
 
+  /** Returns whether a device may have acted, although the fencing has not succeeded. */
+  public boolean mayHaveActed() {
+    return outcome == Outcome.FAILED || (wasCanceled() && !wasWithdrawn());
+  }
+
   /** Returns the reason for operators, which also states if success is only assumed. */
   public String detail() {
     if (!succeeded() || !byWatchdog()) {
