@@ -79,7 +79,7 @@ public record FencingResult(
     if (earlier == null) {
       return this;
     }
-    if (wasWithdrawn() && earlier.device != null) {
+    if (wasCanceledEarly() && earlier.device != null) {
       return new FencingResult(outcome, earlier.reason + "; " + reason, earlier.device)
           .orUnanswered(earlier.unanswered);
     }
@@ -106,13 +106,13 @@ public record FencingResult(
   }
 
   /** Returns whether the fencing became obsolete before any device or watchdog was used. */
-  public boolean wasWithdrawn() {
+  public boolean wasCanceledEarly() {
     return wasCanceled() && device == null;
   }
 
   /** Returns whether a device may have acted, although the fencing has not succeeded. */
   public boolean mayHaveActed() {
-    return outcome == Outcome.FAILED || (wasCanceled() && !wasWithdrawn());
+    return outcome == Outcome.FAILED || (wasCanceled() && !wasCanceledEarly());
   }
 
   /** Returns the reason for operators, which also states if success is only assumed. */

@@ -96,7 +96,7 @@ public final class FencingHistory {
 
   /** An entry for a withdrawn fencing would look like a broken device. A client awaits its own. */
   private static boolean isNoteworthy(@Nullable TransitionKey key, FencingResult result) {
-    return !result.wasWithdrawn() || key == null || key.transition() < 0;
+    return !result.wasCanceledEarly() || key == null || key.transition() < 0;
   }
 
   /**
