@@ -42,9 +42,12 @@ class FenceCallsLabTest {
   private static final long LIMIT_MS = 120_000;
   private static final String APP =
       """
-      primitive app ocf:heartbeat:Dummy
+      primitive app ocf:heartbeat:Dummy meta priority=1
       location app-on-node2 app 100: node2
       """;
+
+  /** Replaces the minutes for which node1, having less to lose, would let node2 fence first. */
+  private static final String SHORT_DELAY = "property priority-fencing-delay=1s\n";
 
   private WebCluster cluster;
 
@@ -168,7 +171,7 @@ class FenceCallsLabTest {
    */
   private String play(Case each) throws LabException, CibException {
     Lab lab = cluster.lab();
-    configure(each.configuration() + APP);
+    configure(each.configuration() + APP + SHORT_DELAY);
     awaitApp("node2");
     String calls = takeCalls("load");
     lab.powerOff("node2");
